@@ -13,10 +13,12 @@
   <modules>
     <module>values</module>
     <module>catalogue</module>
-    <module>records</module>
+    <module>runs</module>
+    <module>incidents</module>
     <module>configuration</module>
     <module>runbook-defs</module>
     <module>protocol</module>
+    <module>slack</module>
     <module>journal</module>
     <module>workflows</module>
     <module>aws-services</module>
@@ -24,6 +26,7 @@
     <module>worker</module>
     <module>starter</module>
     <module>sandbox</module>
+    <module>activities-tests</module>
     <module>cli</module>
     <module>dist</module>
     <module>bench</module>
@@ -135,7 +138,12 @@
       </dependency>
       <dependency>
         <groupId>dev.tasuki</groupId>
-        <artifactId>records</artifactId>
+        <artifactId>runs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>incidents</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -151,6 +159,11 @@
       <dependency>
         <groupId>dev.tasuki</groupId>
         <artifactId>protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>slack</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -536,7 +549,8 @@
                 selected = session.getRequest().getSelectedProjects();
                 name = project.getArtifactId();
                 if (!selected.isEmpty() &amp;&amp; !selected.contains(name) &amp;&amp; !selected.contains(":" + name)) {
-                  project.getProperties().setProperty("maven.test.skip", "true");
+                  // activities-tests needs the compiled fixtures of sandbox.
+                  project.getProperties().setProperty(name.equals("sandbox") ? "skipTests" : "maven.test.skip", "true");
                 }
               </source>
             </configuration>

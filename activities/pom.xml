@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>
-      <artifactId>protocol</artifactId>
+      <artifactId>slack</artifactId>
     </dependency>
     <dependency>
       <groupId>io.temporal</groupId>

@@ -18,7 +18,7 @@
     </dependency>
     <dependency>
       <groupId>dev.tasuki</groupId>
-      <artifactId>records</artifactId>
+      <artifactId>incidents</artifactId>
     </dependency>
   </dependencies>
 
@@ -27,13 +27,13 @@
       <resource>
         <directory>src/main/resources</directory>
         <excludes>
-          <exclude>dev/tasuki/installation/version.txt</exclude>
+          <exclude>dev/tasuki/configuration/installation/version.txt</exclude>
         </excludes>
       </resource>
       <resource>
         <directory>src/main/resources</directory>
         <includes>
-          <include>dev/tasuki/installation/version.txt</include>
+          <include>dev/tasuki/configuration/installation/version.txt</include>
         </includes>
         <filtering>true</filtering>
       </resource>

@@ -47,6 +47,14 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- Only for the order of the build: two cores do not bear both modules' servers at once. -->
+      <groupId>dev.tasuki</groupId>
+      <artifactId>activities-tests</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- Only for ArchitectureTest. -->
       <groupId>dev.tasuki</groupId>
       <artifactId>bench</artifactId>

@@ -47,7 +47,7 @@
       </resource>
       <resource>
         <directory>library</directory>
-        <targetPath>dev/tasuki/library</targetPath>
+        <targetPath>dev/tasuki/runbook/library</targetPath>
       </resource>
     </resources>
   </build>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>
-      <artifactId>protocol</artifactId>
+      <artifactId>slack</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.tasuki</groupId>
@@ -86,6 +86,21 @@
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <!-- The fixtures that activities-tests uses too. Empty where tests are skipped. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-classes</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

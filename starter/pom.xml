@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>dev.tasuki</groupId>
+      <artifactId>slack</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
       <artifactId>workflows</artifactId>
     </dependency>
     <dependency>

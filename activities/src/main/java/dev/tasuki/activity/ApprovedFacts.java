@@ -1,19 +1,19 @@
 package dev.tasuki.activity;
 
 import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.FactChange;
 import dev.tasuki.catalogue.ContractFacts;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.approval.FactChange;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Compares what an approval rests on with what is there now. */
-final class ApprovedFacts {
+public final class ApprovedFacts {
   private static final int SHOWN = 80;
 
   private ApprovedFacts() {}
@@ -21,10 +21,11 @@ final class ApprovedFacts {
   /**
    * Refuses to go on where a fact differs; a call that nobody had to approve goes on.
    *
-   * @param found what the hand sees now
+   * @param found what the handler sees now
    * @throws RunbookException {@code APPROVAL_STALE}, which names every fact that differs
    */
-  static void check(ContractFacts contract, ActionCall call, SortedMap<String, Object> found) {
+  public static void check(
+      ContractFacts contract, ActionCall call, SortedMap<String, Object> found) {
     if (call.approvedFacts().isEmpty()) {
       return;
     }

@@ -5,7 +5,7 @@ import dev.tasuki.trust.Proven;
 import java.time.Duration;
 import java.util.Map;
 
-/** What a hand may know and do while it acts, looks or probes. */
+/** What a handler may know and do while it acts, previews or probes. */
 public interface Attempt {
   ActionCall call();
 
@@ -25,9 +25,9 @@ public interface Attempt {
   void fence();
 
   /**
-   * Notes progress for people, the next attempt and the probe: it goes with the next heartbeat.
+   * Notes progress for users, the next attempt and the probe: it goes with the next heartbeat.
    *
-   * @param progress small JSON values; {@code line} is shown to people
+   * @param progress small JSON values; {@code line} is shown to users
    */
   void progress(Map<String, Object> progress);
 
@@ -35,7 +35,7 @@ public interface Attempt {
   Map<String, Object> lastProgress();
 
   /**
-   * Waits a little between two looks at the target, while heartbeats go on.
+   * Waits a little between two polls at the target, while heartbeats go on.
    *
    * @throws dev.tasuki.problem.RunbookException with {@code CANCELLED} when the step is cancelled
    *     meanwhile

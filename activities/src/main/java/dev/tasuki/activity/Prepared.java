@@ -1,10 +1,11 @@
 package dev.tasuki.activity;
 
+import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.message.Text;
 import dev.tasuki.record.Mode;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -14,8 +15,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A change as a hand would make it, before anything is sent. Only {@link PreparingHand} can send
- * it.
+ * A change as a handler would make it, before anything is sent. Only {@link PreparingHandler} can
+ * send it.
  *
  * <p>Each has the facts that an approval rests on, as they are now, and its effects as lines for
  * approvers. An effect is a {@link Text}, as in every shipped action, or a {@code String}, which is
@@ -30,7 +31,7 @@ public final class Prepared<O> {
 
   /** What is left to do once no conflict may start the change again. */
   interface Rest<O> {
-    Hand.Outcome<O> finish();
+    Outcome<O> finish();
   }
 
   private Prepared(
@@ -65,7 +66,7 @@ public final class Prepared<O> {
    * @param sending sends it, and tells what came of it
    */
   public static <O> Prepared<O> change(Map<String, ?> facts, List<?> effects, Supplier<O> sending) {
-    return awaited(facts, effects, sending, output -> new Hand.Outcome<>(output, true));
+    return awaited(facts, effects, sending, output -> new Outcome<>(output, true));
   }
 
   /**
@@ -76,7 +77,7 @@ public final class Prepared<O> {
    */
   public static <O> Prepared<O> nothing(
       Map<String, ?> facts, List<?> effects, O output, boolean ours) {
-    return inSteps(facts, () -> effects, () -> new Hand.Outcome<>(output, ours));
+    return inSteps(facts, () -> effects, () -> new Outcome<>(output, ours));
   }
 
   /**
@@ -85,10 +86,7 @@ public final class Prepared<O> {
    * @param waiting gets what {@code sending} returned; a conflict here does not send it again
    */
   public static <S, O> Prepared<O> awaited(
-      Map<String, ?> facts,
-      List<?> effects,
-      Supplier<S> sending,
-      Function<S, Hand.Outcome<O>> waiting) {
+      Map<String, ?> facts, List<?> effects, Supplier<S> sending, Function<S, Outcome<O>> waiting) {
     return of(
         facts,
         () -> effects,
@@ -101,15 +99,15 @@ public final class Prepared<O> {
   /**
    * A change of several requests, such as a drain.
    *
-   * @param effects worked out for a look only, so they may take further reads
+   * @param effects worked out for a preview only, so they may take further reads
    * @param steps run once; they handle conflicts themselves
    */
   public static <O> Prepared<O> inSteps(
-      Map<String, ?> facts, Supplier<? extends List<?>> effects, Supplier<Hand.Outcome<O>> steps) {
+      Map<String, ?> facts, Supplier<? extends List<?>> effects, Supplier<Outcome<O>> steps) {
     return of(facts, effects, () -> steps::get);
   }
 
-  /** The same, of which a look asks the target whether it would take the change. */
+  /** The same, of which a preview asks the target whether it would take the change. */
   public Prepared<O> rehearsedBy(Runnable asking) {
     return lookedAtBy(
         fidelity -> {
@@ -123,7 +121,7 @@ public final class Prepared<O> {
     return lookedAtBy(fidelity -> looking.apply(asking.getAsBoolean() ? fidelity : Fidelity.NONE));
   }
 
-  /** Likewise, but a run that only diagnoses asks nothing, and its look proves nothing. */
+  /** Likewise, but a run that only diagnoses asks nothing, and its preview proves nothing. */
   public Prepared<O> rehearsedUnlessDiagnosing(ActionCall call, Runnable asking) {
     return call.mode() == Mode.DIAGNOSE
         ? lookedAtBy(_ -> looking.apply(Fidelity.NONE))
@@ -143,7 +141,7 @@ public final class Prepared<O> {
     return triedBefore ? factsAfterLoss : facts;
   }
 
-  Look look(Fidelity promised) {
+  public Look look(Fidelity promised) {
     return looking.apply(promised);
   }
 

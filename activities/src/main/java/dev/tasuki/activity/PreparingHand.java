@@ -1,45 +1,9 @@
 package dev.tasuki.activity;
 
-import dev.tasuki.attempt.Look;
-import dev.tasuki.catalogue.ContractFacts;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
-
 /**
- * A hand that changes something. It says in {@link #prepare} what there is to do; what people
- * approved is compared with that here, for all of them, and only then it is sent.
+ * The released name of {@link PreparingHandler}.
+ *
+ * @deprecated implement {@link PreparingHandler}
  */
-public non-sealed interface PreparingHand<I extends Record, O> extends Hand<I, O> {
-  /** Reads the target and decides; changes nothing. */
-  Prepared<O> prepare(I input, Attempt attempt);
-
-  /** What the contract says of these inputs. */
-  default ContractFacts facts(I input, Attempt attempt) {
-    return contract().facts(attempt.call().input());
-  }
-
-  /** Does it again where the target was changed between reading and sending. */
-  default <T> T readAgain(Attempt attempt, Supplier<T> readAndSend) {
-    return readAndSend.get();
-  }
-
-  @Override
-  default Outcome<O> act(I input, Attempt attempt) {
-    AtomicBoolean tried = new AtomicBoolean(attempt.call().attempt() > 1);
-    Prepared.Rest<O> rest =
-        readAgain(
-            attempt,
-            () -> {
-              Prepared<O> prepared = prepare(input, attempt);
-              ApprovedFacts.check(
-                  facts(input, attempt), attempt.call(), prepared.facts(tried.getAndSet(true)));
-              return prepared.send();
-            });
-    return rest.finish();
-  }
-
-  @Override
-  default Look look(I input, Attempt attempt) {
-    return readAgain(attempt, () -> prepare(input, attempt).look(contract().dryRun()));
-  }
-}
+@Deprecated
+public interface PreparingHand<I extends Record, O> extends PreparingHandler<I, O> {}

@@ -1,22 +1,9 @@
 package dev.tasuki.activity;
 
-import dev.tasuki.attempt.Look;
-import dev.tasuki.message.Text;
-import java.util.List;
-import java.util.TreeMap;
-
-/** A hand that changes nothing. */
-public non-sealed interface ReadingHand<I extends Record, O> extends Hand<I, O> {
-
-  O read(I input, Attempt attempt);
-
-  @Override
-  default Outcome<O> act(I input, Attempt attempt) {
-    return new Outcome<>(read(input, attempt), false);
-  }
-
-  @Override
-  default Look look(I input, Attempt attempt) {
-    return Look.of(new TreeMap<>(), List.of(Text.of("reads")), contract().dryRun());
-  }
-}
+/**
+ * The released name of {@link ReadingHandler}.
+ *
+ * @deprecated implement {@link ReadingHandler}
+ */
+@Deprecated
+public interface ReadingHand<I extends Record, O> extends ReadingHandler<I, O> {}

@@ -1,12 +1,12 @@
 package dev.tasuki.activity;
 
-import dev.tasuki.attempt.Frozen;
-import dev.tasuki.attempt.Standstill;
-import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.pause.Frozen;
+import dev.tasuki.protocol.pause.Standstill;
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
-/** A switch keeps a hand from acting: it did not, or no further. */
+/** A switch keeps a handler from acting: it did not, or no further. */
 public final class SwitchedOff extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -38,7 +38,7 @@ public final class SwitchedOff extends RuntimeException {
     this.text = message;
   }
 
-  Text text() {
+  public Text text() {
     return text;
   }
 
@@ -49,7 +49,7 @@ public final class SwitchedOff extends RuntimeException {
     };
   }
 
-  Standstill standstill(boolean midway) {
+  public Standstill standstill(boolean midway) {
     return new Standstill(stopped.kind(), stopped.revision(), midway, stopped.frozen());
   }
 }

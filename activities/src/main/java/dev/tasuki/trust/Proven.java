@@ -1,8 +1,8 @@
 package dev.tasuki.trust;
 
 import dev.tasuki.attempt.RunReference;
-import dev.tasuki.record.AlertOrigin;
-import dev.tasuki.record.Occasion;
+import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.signed.Occasion;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,10 +1,4 @@
-/**
- * Whether a call may be obeyed: Temporal is the memory, not the authority, so every hand makes sure
- * of what the starter signed before it touches anything.
- *
- * <p>Enter by {@link dev.tasuki.trust.Trust}. What Temporal itself knows comes in by {@link
- * dev.tasuki.trust.RunHistories}; what the hand then does is no matter of this room.
- */
+/** Who requested and approved an action. It keeps its released name for own actions. */
 @NullMarked
 package dev.tasuki.trust;
 

@@ -2,7 +2,7 @@ package dev.tasuki.bench;
 
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
-import dev.tasuki.workflow.RunbookWorkflow;
+import dev.tasuki.workflows.run.RunbookWorkflow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -113,7 +113,7 @@ public final class BenchApplication {
         System.out.println(ClusterReads.table(sandbox, rounds * 7));
       }
       if (parts.contains("alert")) {
-        System.out.println(AlertToQuestion.table(sandbox, rounds + 2));
+        System.out.println(AlertToApprovalRequest.table(sandbox, rounds + 2));
       }
     }
   }

@@ -8,22 +8,22 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.kubernetes.GetObject;
-import dev.tasuki.definition.ActionBuilder;
-import dev.tasuki.definition.Cover;
-import dev.tasuki.definition.Expression;
-import dev.tasuki.definition.Gate;
-import dev.tasuki.definition.OnDenied;
-import dev.tasuki.definition.OnFailure;
-import dev.tasuki.definition.OnTimeout;
-import dev.tasuki.definition.Phase;
-import dev.tasuki.definition.PhaseName;
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.definition.Step;
-import dev.tasuki.definition.Template;
-import dev.tasuki.pinned.ActionFacts;
-import dev.tasuki.pinned.PinnedActions;
-import dev.tasuki.pinned.PinnedRunbook;
-import dev.tasuki.type.ValueType;
+import dev.tasuki.runbook.definition.ActionBuilder;
+import dev.tasuki.runbook.definition.Cover;
+import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.Gate;
+import dev.tasuki.runbook.definition.OnDenied;
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.OnTimeout;
+import dev.tasuki.runbook.definition.Phase;
+import dev.tasuki.runbook.definition.PhaseName;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.runbook.pinned.PinnedActions;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.values.type.ValueType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ final class BenchRunbooks {
   static final String QUESTION = "Go on?";
   static final int STEPS = 10;
 
-  /** Index of the step that waits for people. */
+  /** Index of the step that waits for users. */
   static final int GATE = 5;
 
   private BenchRunbooks() {}
@@ -86,7 +86,7 @@ final class BenchRunbooks {
     return pinned(steps, actions.facts());
   }
 
-  /** Five reads and five changes, each looked at before people are asked and before it runs. */
+  /** Five reads and five changes, each previewed before approvers are asked and before it runs. */
   static PinnedRunbook changing() {
     List<Step> steps = new ArrayList<>();
     IntStream.range(0, GATE).forEach(i -> steps.add(action(name(i), ACTION, Cover.NONE)));
@@ -94,7 +94,7 @@ final class BenchRunbooks {
     return pinned(steps, facts(Risk.READ, Risk.REVERSIBLE));
   }
 
-  /** So many changes that people approve at once. */
+  /** So many changes that approvers approve at once. */
   static PinnedRunbook changes(int count) {
     return pinned(List.of(underOneGate(0, count)), facts(Risk.REVERSIBLE));
   }

@@ -1,16 +1,16 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.pinned.PinnedRunbook;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.DecisionRecord;
 import dev.tasuki.record.Mode;
-import dev.tasuki.record.Signed;
-import dev.tasuki.record.StartRecord;
 import dev.tasuki.record.Target;
-import dev.tasuki.record.Verdict;
-import dev.tasuki.run.RunView;
-import dev.tasuki.workflow.RunInput;
-import dev.tasuki.workflow.RunOperations;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.workflows.run.RunInput;
+import dev.tasuki.workflows.run.RunOperations;
 import io.temporal.client.WorkflowStub;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,22 +1,22 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.activity.HandList;
-import dev.tasuki.activity.HandsActivity;
+import dev.tasuki.activities.dispatch.ActionActivity;
+import dev.tasuki.activities.dispatch.HandlerList;
+import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.activities.kubernetes.access.Identity;
+import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
+import dev.tasuki.activities.kubernetes.object.GetObjectHandler;
+import dev.tasuki.activities.trust.ReachableTargets;
+import dev.tasuki.activities.trust.Trust;
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.journal.Journal;
-import dev.tasuki.kubernetes.access.ConfiguredClusters;
-import dev.tasuki.kubernetes.access.Identity;
-import dev.tasuki.kubernetes.access.KubernetesFailures;
-import dev.tasuki.kubernetes.object.GetObjectHand;
-import dev.tasuki.policy.CurrentApprovers;
-import dev.tasuki.policy.GatePolicies;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.policy.CurrentApprovers;
+import dev.tasuki.protocol.policy.GatePolicies;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.trust.ReachableTargets;
-import dev.tasuki.trust.Trust;
 import dev.tasuki.worker.TemporalHistories;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowStub;
@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 
 /**
  * Ten reads of a cluster, from the start to the result. The runbook's go through the worker's real
- * hand and its checks; both use the same client.
+ * handler and its checks; both use the same client.
  */
 final class ClusterReads {
 
@@ -59,13 +59,13 @@ final class ClusterReads {
       // The first half warms up.
       for (int round = -rounds; round < rounds; round++) {
         String id = "reads" + round;
-        double hand =
+        double handler =
             millis(stage, HandWrittenReads.TYPE, "hand-" + id, run -> () -> run.start(nodes));
         double own = millis(stage, runbook.type(), id, run -> runbook.prepared(stage, run, id));
         if (round >= 0) {
-          byHand.add(hand);
+          byHand.add(handler);
           byRunbook.add(own);
-          ratios.add(own / hand);
+          ratios.add(own / handler);
         }
       }
       return """
@@ -76,11 +76,11 @@ final class ClusterReads {
           | runbook × | %s | |
           """
           .formatted(
-              Figures.of(byHand).text(),
+              Measurements.of(byHand).text(),
               stage.size("hand-reads0").events(),
-              Figures.of(byRunbook).text(),
+              Measurements.of(byRunbook).text(),
               stage.size("reads0").events(),
-              Figures.of(ratios).text());
+              Measurements.of(ratios).text());
     }
   }
 
@@ -101,13 +101,13 @@ final class ClusterReads {
         node -> cluster.nodes().withName(node).require().getMetadata().getUid();
     return Stage.with(
         sandbox.temporalAddress(),
-        client -> List.of(nodes, hands(configuration, clusters, client)));
+        client -> List.of(nodes, handlers(configuration, clusters, client)));
   }
 
-  private static HandsActivity hands(
+  private static ActionActivity handlers(
       TasukiConfiguration configuration, ConfiguredClusters clusters, WorkflowClient client) {
-    return new HandsActivity(
-        new HandList(List.of(new GetObjectHand(clusters)), Set.of()),
+    return new ActionActivity(
+        new HandlerList(List.of(new GetObjectHandler(clusters)), Set.of()),
         List.of(),
         new Trust(
             Stage.KEYS.verifier(),

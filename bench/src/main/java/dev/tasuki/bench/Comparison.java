@@ -78,7 +78,7 @@ final class Comparison {
 
   private static String median(Measure measure, List<Segment.Cost> costs) {
     List<Double> values = costs.stream().map(measure.of()::applyAsDouble).toList();
-    return measure.format().formatted(Figures.of(values).median());
+    return measure.format().formatted(Measurements.of(values).median());
   }
 
   private static String ratio(Measure measure, List<Segment.Cost> own, List<Segment.Cost> base) {
@@ -87,6 +87,6 @@ final class Comparison {
         IntStream.range(0, own.size())
             .mapToObj(round -> of.applyAsDouble(own.get(round)) / of.applyAsDouble(base.get(round)))
             .toList();
-    return "× " + Figures.of(ratios).text();
+    return "× " + Measurements.of(ratios).text();
   }
 }

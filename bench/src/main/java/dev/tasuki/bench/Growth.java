@@ -1,6 +1,6 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.pinned.PinnedRunbook;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
 import io.temporal.client.WorkflowStub;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ final class Growth {
   /**
    * Of one kind of runbook.
    *
-   * @param asks whether it waits for people once
+   * @param asks whether it waits for users once
    */
   Growth(String what, IntFunction<PinnedRunbook> runbook, boolean asks) {
     this.what = what;
@@ -36,8 +36,8 @@ final class Growth {
       for (int round = 0; round < rounds; round++) {
         costs.add(once(size));
       }
-      Figures wall = Figures.of(costs.stream().map(Cost::wall).toList());
-      Figures worker = Figures.of(costs.stream().map(Cost::worker).toList());
+      Measurements wall = Measurements.of(costs.stream().map(Cost::wall).toList());
+      Measurements worker = Measurements.of(costs.stream().map(Cost::worker).toList());
       Stage.Size history = costs.getFirst().size();
       text.append(
           "| %,d | %s | %s | %.2f | %.1f | %.2f |%n"

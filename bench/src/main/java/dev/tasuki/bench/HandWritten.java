@@ -1,7 +1,7 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
 import io.temporal.workflow.QueryMethod;
 import io.temporal.workflow.UpdateMethod;
 import io.temporal.workflow.UpdateValidatorMethod;

@@ -1,10 +1,10 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.run.RunState;
+import dev.tasuki.runs.view.RunState;
 import java.util.List;
 
 /**
- * The hand-written workflow as people see it.
+ * The hand-written workflow as users see it.
  *
  * @param question empty unless it waits
  * @param steps a line each

@@ -1,10 +1,10 @@
 package dev.tasuki.bench;
 
 import dev.tasuki.attempt.ActionAnswer;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
-import dev.tasuki.run.RunState;
-import dev.tasuki.workflow.RunTags;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.workflows.run.RunTags;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.common.RetryOptions;
 import io.temporal.failure.ApplicationFailure;
@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** See {@link HandWritten}. It shows people what a run of ours shows, and checks who approves. */
+/** See {@link HandWritten}. It shows users what a run of ours shows, and checks who approves. */
 public final class HandWrittenWorkflow implements HandWritten {
   private static final List<String> APPROVERS = List.of("@sre");
   private static final Duration EXPIRES = Duration.ofMinutes(30);

@@ -1,11 +1,11 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.chain.ChainedJournal;
 import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.store.JournalFolder;
-import dev.tasuki.signature.LineKey;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.runs.signature.LineKey;
 import io.temporal.worker.WorkerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -148,6 +148,10 @@ final class JournalCost {
     List<Double> ratios =
         IntStream.range(0, on.size()).mapToObj(round -> on.get(round) / off.get(round)).toList();
     return "| %s | %s | %s | **%s** |"
-        .formatted(what, Figures.of(off).text(), Figures.of(on).text(), Figures.of(ratios).text());
+        .formatted(
+            what,
+            Measurements.of(off).text(),
+            Measurements.of(on).text(),
+            Measurements.of(ratios).text());
   }
 }

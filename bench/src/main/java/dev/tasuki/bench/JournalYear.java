@@ -1,9 +1,9 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.journal.Journal;
-import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.store.JournalFolder;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.run.RunState;
-import dev.tasuki.workflow.RunTags;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.workflows.run.RunTags;
 import io.temporal.common.SearchAttributeUpdate;
 import io.temporal.common.interceptors.WorkerInterceptorBase;
 import io.temporal.common.interceptors.WorkflowInboundCallsInterceptor;

@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What runs that wait for people take of a worker's heap while it keeps them all in its cache. */
+/** What runs that wait for users take of a worker's heap while it keeps them all in its cache. */
 final class ParkedMemory {
 
   private static final int AT_ONCE = 8;

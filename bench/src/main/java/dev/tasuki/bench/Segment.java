@@ -59,8 +59,8 @@ final class Segment {
     }
     Cpu after = Cpu.now();
     return new Cost(
-        millis(Figures.medianOf(runs.stream().map(Once::whole).toList())),
-        millis(Figures.medianOf(runs.stream().map(Once::onward).toList())),
+        millis(Measurements.medianOf(runs.stream().map(Once::whole).toList())),
+        millis(Measurements.medianOf(runs.stream().map(Once::onward).toList())),
         millis((double) after.workerSince(before)) / count,
         millis((double) after.processSince(before)) / count,
         stage.size(variant.type() + ":" + prefix + "-0"));

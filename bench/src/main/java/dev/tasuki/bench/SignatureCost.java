@@ -1,8 +1,8 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.record.Person;
-import dev.tasuki.record.Signed;
-import dev.tasuki.record.SignedAs;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.SignedAs;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ final class SignatureCost {
       micros.add(spent / 1000.0 / CHECKS);
     }
     // The first half is for the compiler.
-    Figures figures = Figures.of(micros.subList(ROUNDS, ROUNDS * 2));
+    Measurements figures = Measurements.of(micros.subList(ROUNDS, ROUNDS * 2));
     return "One check of a signature: %s µs of CPU.%n".formatted(figures.text());
   }
 }

@@ -1,12 +1,12 @@
 package dev.tasuki.bench;
 
-import dev.tasuki.journal.Journal;
-import dev.tasuki.signature.SigningKeys;
-import dev.tasuki.workflow.RunTags;
-import dev.tasuki.workflow.RunWatcher;
-import dev.tasuki.workflow.RunbookWorkflow;
-import dev.tasuki.workflow.TaskQueues;
-import dev.tasuki.workflow.TasukiData;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.workflows.payload.TasukiData;
+import dev.tasuki.workflows.run.RunTags;
+import dev.tasuki.workflows.run.RunWatcher;
+import dev.tasuki.workflows.run.RunbookWorkflow;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.testing.TestEnvironmentOptions;
@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** A Temporal server in this JVM, and one worker of both: same options, converter and hands. */
+/** A Temporal server in this JVM, and one worker of both: same options, converter and handlers. */
 final class Stage implements AutoCloseable {
   static final SigningKeys KEYS = SigningKeys.make("bench");
 
@@ -108,7 +108,7 @@ final class Stage implements AutoCloseable {
     worker.registerActivitiesImplementations(
         activities
             .map(own -> own.apply(server.getWorkflowClient()))
-            .orElseGet(() -> List.of(new NoopHands(milestones, journal)))
+            .orElseGet(() -> List.of(new NoopHandlers(milestones, journal)))
             .toArray());
     server.start();
   }

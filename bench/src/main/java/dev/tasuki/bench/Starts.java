@@ -1,11 +1,11 @@
 package dev.tasuki.bench;
 
 import dev.tasuki.record.Mode;
-import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
-import dev.tasuki.run.RunState;
-import dev.tasuki.workflow.RunTags;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.workflows.run.RunTags;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import java.util.List;

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  *     or {@code Object}
  * @param risk the highest that a call can have; likewise everything else holds for any call of
  *     which {@link #facts} says nothing else
- * @param approvalFacts keys of the facts that its look gives and that, changed, make an approval
+ * @param approvalFacts keys of the facts that its preview gives and that, changed, make an approval
  *     void
  * @param manual what a person would type; templates over {@code input}, such as {@code kubectl
  *     cordon ${input.node}}; values are quoted for a shell. A line that begins with a capital

@@ -1,7 +1,7 @@
 package dev.tasuki.catalogue;
 
-import dev.tasuki.message.ShortText;
-import dev.tasuki.problem.NearestName;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.problem.NearestName;
 import java.util.List;
 import java.util.Optional;
 

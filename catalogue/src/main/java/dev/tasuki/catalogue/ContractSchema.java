@@ -1,6 +1,6 @@
 package dev.tasuki.catalogue;
 
-import dev.tasuki.type.ValueType;
+import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -8,7 +8,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * What an action takes and answers; the checker, the hands and the docs rest on it.
+ * What an action takes and answers; the checker, the handlers and the docs rest on it.
  *
  * @param output the answer; {@code Dyn} where nobody can say
  * @param outputs the fields of the answer, described; empty where {@code output} is {@code Dyn}

@@ -2,6 +2,7 @@ package dev.tasuki.catalogue;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.tasuki.catalogue.value.DottedPaths;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.tasuki.catalogue.ContractSchema.Input;
 import dev.tasuki.catalogue.ContractSchema.Output;
-import dev.tasuki.type.ValueType;
+import dev.tasuki.values.type.ValueType;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;

@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * This input takes a reference {@code secret:provider/name} and nothing else; only the hand
+ * This input takes a reference {@code secret:provider/name} and nothing else; only the handler
  * resolves it. A reference flows into no other input.
  */
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,7 +1,7 @@
 package dev.tasuki.catalogue;
 
 import dev.tasuki.catalogue.ContractSchema.Output;
-import dev.tasuki.type.ValueType;
+import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Optional;
 

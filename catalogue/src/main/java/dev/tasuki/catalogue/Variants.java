@@ -1,6 +1,6 @@
 package dev.tasuki.catalogue;
 
-import dev.tasuki.problem.NearestName;
+import dev.tasuki.values.problem.NearestName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

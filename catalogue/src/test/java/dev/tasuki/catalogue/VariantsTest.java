@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.type.ValueType;
+import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

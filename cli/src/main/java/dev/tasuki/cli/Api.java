@@ -2,13 +2,13 @@ package dev.tasuki.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
-import dev.tasuki.api.ApiProblem;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.Messages;
-import dev.tasuki.message.Text;
-import dev.tasuki.problem.ErrorText;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.run.TerminalText;
+import dev.tasuki.protocol.api.ApiProblem;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.ErrorText;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -25,7 +25,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The starter's API, as the person whose token it carries. Every failure is one clear message. */
-final class Api {
+public final class Api {
   private static final Duration CONNECT = Duration.ofSeconds(5);
   private static final Duration ANSWER = Duration.ofSeconds(40);
 
@@ -43,19 +43,19 @@ final class Api {
   }
 
   /** An answer, whole and as the server wrote it. */
-  record Reply<T>(T value, String json, HttpHeaders headers) {}
+  public record Reply<T>(T value, String json, HttpHeaders headers) {}
 
-  <T> Reply<T> get(String path, Class<T> type) {
+  public <T> Reply<T> get(String path, Class<T> type) {
     return send(request(path).GET().build(), Json.mapper().constructType(type));
   }
 
-  <T> Reply<List<T>> list(String path, Class<T> item) {
+  public <T> Reply<List<T>> list(String path, Class<T> item) {
     return send(
         request(path).GET().build(),
         Json.mapper().getTypeFactory().constructCollectionType(List.class, item));
   }
 
-  <T> Reply<T> post(String path, Object body, Class<T> type) {
+  public <T> Reply<T> post(String path, Object body, Class<T> type) {
     HttpRequest request =
         request(path)
             .header("Content-Type", "application/json")
@@ -65,12 +65,12 @@ final class Api {
   }
 
   /** What is no JSON, or is passed on as it is. */
-  byte[] bytes(String path) {
+  public byte[] bytes(String path) {
     return exchange(request(path).GET().build()).body();
   }
 
   /** Text as one segment of a path, or one value of a query. */
-  static String encoded(String text) {
+  public static String encoded(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 

@@ -1,6 +1,6 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.message.Messages;
+import dev.tasuki.values.message.Messages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,10 +13,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** The commit that files are of, if they are exactly what git has there. */
-final class Checkout {
+public final class Checkout {
   private final Messages texts;
 
-  Checkout(Messages texts) {
+  public Checkout(Messages texts) {
     this.texts = texts;
   }
 
@@ -26,7 +26,7 @@ final class Checkout {
    * @param files of them that have to be in it; what git ignores is not
    * @throws CliException where there is none, something is not committed, or there are several
    */
-  String commit(List<Path> folders, List<Path> files) {
+  public String commit(List<Path> folders, List<Path> files) {
     SortedSet<String> commits = new TreeSet<>();
     SortedSet<Path> tracked = new TreeSet<>();
     for (Path folder : folders) {

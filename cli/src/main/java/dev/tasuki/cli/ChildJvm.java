@@ -1,9 +1,9 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.installation.Installation;
-import dev.tasuki.installation.JavaOptions;
-import dev.tasuki.installation.Program;
-import dev.tasuki.message.Messages;
+import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.configuration.installation.JavaOptions;
+import dev.tasuki.configuration.installation.Program;
+import dev.tasuki.values.message.Messages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,20 +12,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A heavy room, started as a JVM of its own with its own class path, so that the command line never
- * loads its classes. It has this terminal, and ends when this process does.
+ * A heavy program, started as a JVM of its own with its own class path, so that the command line
+ * never loads its classes. It has this terminal, and ends when this process does.
  */
-final class ChildJvm {
+public final class ChildJvm {
   private final Terminal terminal;
   private final Messages texts;
 
-  ChildJvm(Terminal terminal, Messages texts) {
+  public ChildJvm(Terminal terminal, Messages texts) {
     this.terminal = terminal;
     this.texts = texts;
   }
 
   /** Starts a service, whose memory is the operator's to set, with more variables than ours. */
-  Process serve(Program program, List<String> arguments, SortedMap<String, String> more) {
+  public Process serve(Program program, List<String> arguments, SortedMap<String, String> more) {
     return start(program, List.of("-XX:+ExitOnOutOfMemoryError"), arguments, more);
   }
 
@@ -34,7 +34,7 @@ final class ChildJvm {
    *
    * @param heap of the JVM, such as {@code 160m}
    */
-  Process work(Program program, String heap, List<String> arguments) {
+  public Process work(Program program, String heap, List<String> arguments) {
     List<String> options =
         new ArrayList<>(
             List.of("-Xmx" + heap, "-Xss512k", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
@@ -70,7 +70,7 @@ final class ChildJvm {
   }
 
   /** Waits for its end and gives its exit code. */
-  int await(Process process) {
+  public int await(Process process) {
     try {
       return process.waitFor();
     } catch (InterruptedException e) {

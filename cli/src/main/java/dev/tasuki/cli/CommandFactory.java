@@ -1,6 +1,6 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.message.Messages;
+import dev.tasuki.values.message.Messages;
 import java.lang.reflect.Constructor;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
@@ -19,6 +19,7 @@ final class CommandFactory implements IFactory {
   public <K> K create(Class<K> type) throws Exception {
     if (TerminalCommand.class.isAssignableFrom(type)) {
       Constructor<K> constructor = type.getDeclaredConstructor();
+      constructor.setAccessible(true);
       K command = constructor.newInstance();
       if (command instanceof TerminalCommand wanted) {
         wanted.attach(terminal, messages);

@@ -4,11 +4,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** A command that does nothing but name its subcommands. */
-abstract class CommandGroup extends TerminalCommand {
+public abstract class CommandGroup extends TerminalCommand {
   @Spec CommandSpec spec = CommandSpec.create();
 
   @Override
-  final ExitCode execute() {
+  public final ExitCode execute() {
     spec.commandLine().usage(terminal().out());
     return ExitCode.WRONG_USAGE;
   }

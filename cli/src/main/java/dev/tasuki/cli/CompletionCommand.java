@@ -28,7 +28,7 @@ final class CompletionCommand extends TerminalCommand {
 
   /** One script serves both: it switches on zsh's support for those of bash by itself. */
   @Override
-  ExitCode execute() {
+  public ExitCode execute() {
     terminal().print(AutoComplete.bash("tasuki", spec.root().commandLine()));
     return ExitCode.DONE;
   }

@@ -6,22 +6,23 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A command about an installation: it needs a tasuki.yml, and neither worker nor starter. */
-abstract class ConfiguredCommand extends TerminalCommand {
+public abstract class ConfiguredCommand extends TerminalCommand {
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
       description = "Path to tasuki.yml. Default: TASUKI_CONFIG, then ./tasuki.yml.")
-  @Nullable Path config;
+  @Nullable
+  public Path config;
 
   /** The file that is meant, absolute; empty where there is none. */
-  final Optional<Path> found() {
+  public final Optional<Path> found() {
     return terminal()
         .configurationFile(Optional.ofNullable(config))
         .map(file -> file.toAbsolutePath().normalize());
   }
 
-  final Path file() {
+  public final Path file() {
     return found().orElseThrow(() -> wrongUsage("config.nowhere"));
   }
 }

@@ -1,11 +1,11 @@
 package dev.tasuki.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.api.LoginIssuer;
-import dev.tasuki.configuration.PrivateUrls;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.Messages;
-import dev.tasuki.run.TerminalText;
+import dev.tasuki.configuration.systems.PrivateUrls;
+import dev.tasuki.protocol.api.LoginIssuer;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -3,7 +3,7 @@ package dev.tasuki.cli;
 import dev.tasuki.problem.RunbookError;
 
 /** What scripts may rely on. */
-enum ExitCode {
+public enum ExitCode {
   DONE(0),
   /** Problems found, a file missing, a run failed, refused, denied, aborted. */
   NO(1),

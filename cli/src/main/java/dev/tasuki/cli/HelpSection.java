@@ -1,6 +1,52 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.message.Messages;
+import dev.tasuki.cli.admin.DemoCommand;
+import dev.tasuki.cli.admin.DoctorCommand;
+import dev.tasuki.cli.admin.KeysCommand;
+import dev.tasuki.cli.admin.PermissionsCommand;
+import dev.tasuki.cli.admin.SchedulesCommand;
+import dev.tasuki.cli.admin.SetupCommand;
+import dev.tasuki.cli.admin.SlackCommand;
+import dev.tasuki.cli.admin.StarterCommand;
+import dev.tasuki.cli.admin.TokenCommand;
+import dev.tasuki.cli.admin.ToolsCommand;
+import dev.tasuki.cli.admin.UpCommand;
+import dev.tasuki.cli.admin.WorkerCommand;
+import dev.tasuki.cli.audit.AuditCommand;
+import dev.tasuki.cli.audit.EvidenceCommand;
+import dev.tasuki.cli.author.AlertsCommand;
+import dev.tasuki.cli.author.BundleCommand;
+import dev.tasuki.cli.author.CheckCommand;
+import dev.tasuki.cli.author.DescribeCommand;
+import dev.tasuki.cli.author.DiffCommand;
+import dev.tasuki.cli.author.FmtCommand;
+import dev.tasuki.cli.author.ImportCommand;
+import dev.tasuki.cli.author.NewCommand;
+import dev.tasuki.cli.author.OperationsCommand;
+import dev.tasuki.cli.author.RunbooksCommand;
+import dev.tasuki.cli.author.TestCommand;
+import dev.tasuki.cli.incident.DrillGroup;
+import dev.tasuki.cli.incident.IncidentGroup;
+import dev.tasuki.cli.pause.BreakersCommand;
+import dev.tasuki.cli.pause.FreezesCommand;
+import dev.tasuki.cli.pause.PauseCommand;
+import dev.tasuki.cli.pause.ResumeCommand;
+import dev.tasuki.cli.run.AbortCommand;
+import dev.tasuki.cli.run.AnswerCommand;
+import dev.tasuki.cli.run.ApproveCommand;
+import dev.tasuki.cli.run.DenyCommand;
+import dev.tasuki.cli.run.DoneCommand;
+import dev.tasuki.cli.run.LocksCommand;
+import dev.tasuki.cli.run.PassCommand;
+import dev.tasuki.cli.run.PlanCommand;
+import dev.tasuki.cli.run.RetryCommand;
+import dev.tasuki.cli.run.ReviewCommand;
+import dev.tasuki.cli.run.RunsCommand;
+import dev.tasuki.cli.run.ShowCommand;
+import dev.tasuki.cli.run.SkipCommand;
+import dev.tasuki.cli.run.StartCommand;
+import dev.tasuki.cli.run.UndoCommand;
+import dev.tasuki.values.message.Messages;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +55,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 
 /** The commands of {@code tasuki} by reader, in the order of its help. Add a new command here. */
-enum HelpSection {
+public enum HelpSection {
   ON_CALL(
       RunbooksCommand.class,
       DescribeCommand.class,
@@ -67,7 +113,7 @@ enum HelpSection {
     this.commands = List.of(commands);
   }
 
-  static List<Class<?>> allCommands() {
+  public static List<Class<?>> allCommands() {
     return Stream.of(values()).flatMap(section -> section.commands.stream()).toList();
   }
 

@@ -1,19 +1,19 @@
 package dev.tasuki.cli;
 
 /** Headings, and lines below them. */
-final class IndentedText {
+public final class IndentedText {
   private final boolean color;
   private final StringBuilder text = new StringBuilder();
 
-  IndentedText(boolean color) {
+  public IndentedText(boolean color) {
     this.color = color;
   }
 
-  void head(String title) {
+  public void head(String title) {
     line(0, color ? "\u001b[1m" + title + "\u001b[0m" : title);
   }
 
-  void line(int depth, String line) {
+  public void line(int depth, String line) {
     text.repeat("  ", depth).append(line).append('\n');
   }
 

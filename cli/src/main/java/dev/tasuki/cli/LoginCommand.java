@@ -1,9 +1,9 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.api.LoginIssuer;
-import dev.tasuki.api.SessionAnswer;
-import dev.tasuki.json.Json;
-import dev.tasuki.run.TerminalText;
+import dev.tasuki.protocol.api.LoginIssuer;
+import dev.tasuki.protocol.api.SessionAnswer;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ final class LoginCommand extends ServerCommand {
   Optional<String> issuer = Optional.empty();
 
   @Override
-  ExitCode execute() throws IOException, InterruptedException {
+  public ExitCode execute() throws IOException, InterruptedException {
     Path file = (credentials != null ? credentials : defaultFile()).toAbsolutePath();
     if (Files.exists(file) && !Files.readString(file).startsWith(SessionAnswer.PREFIX)) {
       throw new CliException(ExitCode.NO, text("login.taken", file));

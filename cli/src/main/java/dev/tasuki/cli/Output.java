@@ -1,7 +1,7 @@
 package dev.tasuki.cli;
 
 /** How an answer is written; the words are what is typed. */
-enum Output {
+public enum Output {
   text,
   json
 }

@@ -1,6 +1,6 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.installation.Release;
+import dev.tasuki.configuration.installation.Release;
 import picocli.CommandLine.IVersionProvider;
 
 /**

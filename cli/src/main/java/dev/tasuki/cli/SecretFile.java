@@ -8,17 +8,17 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Files and folders that only their owner can read. */
-final class SecretFile {
+public final class SecretFile {
   private SecretFile() {}
 
   /** Writes a new file; never over one that is there. */
-  static void write(Path file, String text) throws IOException {
+  public static void write(Path file, String text) throws IOException {
     Files.createFile(file, permissions(file, "rw-------"));
     Files.writeString(file, text, StandardOpenOption.TRUNCATE_EXISTING);
   }
 
   /** Makes a folder, and those above it where they are missing. */
-  static void folder(Path folder) throws IOException {
+  public static void folder(Path folder) throws IOException {
     Files.createDirectories(folder, permissions(folder, "rwx------"));
   }
 

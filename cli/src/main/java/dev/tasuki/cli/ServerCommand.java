@@ -1,9 +1,9 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.api.RunSummary;
-import dev.tasuki.message.Sentences;
-import dev.tasuki.record.Answer;
-import dev.tasuki.run.TerminalText;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.message.Sentences;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A command that talks to the starter. */
-abstract class ServerCommand extends TerminalCommand {
+public abstract class ServerCommand extends TerminalCommand {
   private static final String DEFAULT_SERVER = "http://localhost:8080";
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
@@ -42,9 +42,9 @@ abstract class ServerCommand extends TerminalCommand {
       names = "--output",
       paramLabel = "text|json",
       description = "Output format. Default: text.")
-  Output output = Output.text;
+  public Output output = Output.text;
 
-  final Api api() {
+  public final Api api() {
     return api(base(), token());
   }
 
@@ -68,7 +68,7 @@ abstract class ServerCommand extends TerminalCommand {
   }
 
   /** Sends what a person orders, and prints what became of it. */
-  final ExitCode order(Api api, String path, Object request) {
+  public final ExitCode order(Api api, String path, Object request) {
     Api.Reply<Answer> reply = api.post(path, request, Answer.class);
     terminal()
         .print(
@@ -80,7 +80,7 @@ abstract class ServerCommand extends TerminalCommand {
   }
 
   /** Reads {@code NAME=VALUE}. */
-  final SortedMap<String, Object> values(List<String> written) {
+  public final SortedMap<String, Object> values(List<String> written) {
     SortedMap<String, Object> values = new TreeMap<>();
     for (String one : written) {
       int sign = one.indexOf('=');
@@ -92,7 +92,7 @@ abstract class ServerCommand extends TerminalCommand {
     return values;
   }
 
-  final String time(Instant at) {
+  public final String time(Instant at) {
     return TIME.format(at.atZone(terminal().zone()));
   }
 
@@ -146,7 +146,7 @@ abstract class ServerCommand extends TerminalCommand {
   /**
    * Prints a list as JSON, or as a table under the text {@code NAME.head}, or {@code NAME.none}.
    */
-  final <T> ExitCode printList(
+  public final <T> ExitCode printList(
       String name, Api.Reply<List<T>> reply, BiConsumer<TextTable, T> rows) {
     if (output == Output.json || reply.value().isEmpty()) {
       terminal().print((output == Output.json ? reply.json() : text(name + ".none")) + "\n");

@@ -3,11 +3,11 @@ package dev.tasuki.cli;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
 
-import dev.tasuki.message.Messages;
-import dev.tasuki.message.TerminalLanguage;
-import dev.tasuki.problem.ErrorText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.TerminalLanguage;
+import dev.tasuki.values.problem.ErrorText;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.FileDescriptor;

@@ -3,7 +3,7 @@ package dev.tasuki.cli;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.installation.CommandName;
+import dev.tasuki.configuration.installation.CommandName;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import java.util.function.Function;
  * @param interactive whether a person sits at both ends
  * @param color whether the text may be coloured
  */
-record Terminal(
+public record Terminal(
     PrintWriter out,
     PrintWriter err,
     Function<String, Optional<String>> ask,
@@ -32,30 +32,30 @@ record Terminal(
     ZoneId zone,
     InstantSource clock) {
 
-  Optional<String> variable(String name) {
+  public Optional<String> variable(String name) {
     return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
   }
 
-  void print(String text) {
+  public void print(String text) {
     out.print(CommandName.in(text));
     out.flush();
   }
 
-  void complain(String text) {
+  public void complain(String text) {
     out.flush();
     err.println(CommandName.in(text));
     err.flush();
   }
 
   /** The tasuki.yml that is named, else that of the environment, else the one here. */
-  Optional<Path> configurationFile(Optional<Path> named) {
+  public Optional<Path> configurationFile(Optional<Path> named) {
     return named
         .or(() -> variable("TASUKI_CONFIG").map(Path::of))
         .or(() -> Optional.of(Path.of("tasuki.yml")).filter(Files::exists));
   }
 
   /** Reads it; with mistakes in it the command ends and shows them. */
-  TasukiConfiguration configuration(Path file) {
+  public TasukiConfiguration configuration(Path file) {
     Loaded loaded = ConfigurationReader.read(file, environment);
     return loaded
         .configuration()

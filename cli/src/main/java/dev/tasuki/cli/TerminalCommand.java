@@ -1,14 +1,14 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.installation.Program;
-import dev.tasuki.message.Messages;
+import dev.tasuki.configuration.installation.Program;
+import dev.tasuki.values.message.Messages;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A command that talks to a person. */
-abstract class TerminalCommand implements Callable<Integer> {
+public abstract class TerminalCommand implements Callable<Integer> {
   private @Nullable Terminal terminal;
   private @Nullable Messages messages;
 
@@ -23,18 +23,18 @@ abstract class TerminalCommand implements Callable<Integer> {
     messages = texts;
   }
 
-  final Terminal terminal() {
+  public final Terminal terminal() {
     if (terminal == null) {
       throw new IllegalStateException("the command is attached to no terminal");
     }
     return terminal;
   }
 
-  final String text(String key, Object... arguments) {
+  public final String text(String key, Object... arguments) {
     return messages().text(key, arguments);
   }
 
-  final Messages messages() {
+  public final Messages messages() {
     if (messages == null) {
       throw new IllegalStateException("the command is attached to no texts");
     }
@@ -46,20 +46,20 @@ abstract class TerminalCommand implements Callable<Integer> {
     return execute().number();
   }
 
-  abstract ExitCode execute() throws Exception;
+  public abstract ExitCode execute() throws Exception;
 
   /** Ends the command, which was typed wrongly. */
-  final CliException wrongUsage(String key, Object... arguments) {
+  public final CliException wrongUsage(String key, Object... arguments) {
     return new CliException(ExitCode.WRONG_USAGE, text(key, arguments));
   }
 
   /** A table under the text of this key, whose columns are separated by bars. */
-  final TextTable table(String heading) {
+  public final TextTable table(String heading) {
     return new TextTable(text(heading).split("\\|", -1), terminal().color());
   }
 
   /** Runs a program that ends by itself in a JVM of its own, and gives its exit code. */
-  final int work(Program program, String heap, List<String> arguments) {
+  public final int work(Program program, String heap, List<String> arguments) {
     ChildJvm room = new ChildJvm(terminal(), messages());
     return room.await(room.work(program, heap, arguments));
   }

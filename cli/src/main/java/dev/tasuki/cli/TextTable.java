@@ -1,29 +1,29 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.run.TerminalText;
+import dev.tasuki.runs.view.TerminalText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Rows under a heading, in columns; the last one is as wide as its text. */
-final class TextTable {
+public final class TextTable {
   private static final int GAP = 2;
 
   private final List<String[]> rows = new ArrayList<>();
   private final boolean color;
   private final Map<Integer, Integer> widths = new HashMap<>();
 
-  TextTable(String[] heading, boolean color) {
+  public TextTable(String[] heading, boolean color) {
     rows.add(heading);
     this.color = color;
   }
 
-  void row(String... cells) {
+  public void row(String... cells) {
     rows.add(cells);
   }
 
-  String text() {
+  public String text() {
     widths.clear();
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < rows.size(); i++) {

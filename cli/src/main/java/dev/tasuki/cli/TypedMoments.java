@@ -1,7 +1,7 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.run.TerminalText;
-import dev.tasuki.type.MomentText;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.type.MomentText;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -16,17 +16,17 @@ import java.util.regex.Pattern;
 /**
  * Moments as somebody types them at night: a time of day is enough, and the zone is the terminal's.
  */
-record TypedMoments(TerminalCommand command) {
+public record TypedMoments(TerminalCommand command) {
   private static final Pattern TIME_OF_DAY = Pattern.compile("[0-9]{1,2}:[0-9]{2}");
   private static final Pattern DAY = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}");
 
   /** A time of day is the last such; a day is its beginning. */
-  Instant past(String typed) {
+  public Instant past(String typed) {
     return read(typed, false);
   }
 
   /** A time of day is the next such; a day is its end. */
-  Instant future(String typed) {
+  public Instant future(String typed) {
     return read(typed, true);
   }
 

@@ -1,4 +1,4 @@
-/** The {@code tasuki} command. A light command loads no class of the heavy rooms. */
+/** The {@code tasuki} command. A light command loads no class of the heavy packages. */
 @NullMarked
 package dev.tasuki.cli;
 

@@ -3,12 +3,12 @@ package dev.tasuki.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.journal.Journal;
-import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.Journals;
-import dev.tasuki.json.Json;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

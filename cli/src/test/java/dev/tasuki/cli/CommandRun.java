@@ -1,6 +1,6 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.message.TerminalLanguage;
+import dev.tasuki.values.message.TerminalLanguage;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** One command, run in this JVM with what a person would type. */
-final class CommandRun {
+public final class CommandRun {
   static final Instant NOW = Instant.parse("2026-11-22T03:02:05Z");
 
-  final String out;
-  final String err;
-  final int code;
+  public final String out;
+  public final String err;
+  public final int code;
   final List<String> asked;
 
   private CommandRun(String out, String err, int code, List<String> asked) {
@@ -29,7 +29,7 @@ final class CommandRun {
   }
 
   /** Off a terminal. */
-  static CommandRun of(Map<String, String> environment, String... arguments) {
+  public static CommandRun of(Map<String, String> environment, String... arguments) {
     return run(environment, Optional.empty(), arguments);
   }
 

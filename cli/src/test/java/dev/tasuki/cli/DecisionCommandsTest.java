@@ -2,15 +2,15 @@ package dev.tasuki.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.AnswerRequest;
-import dev.tasuki.api.ApiProblem;
-import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.Text;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Verdict;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.AnswerRequest;
+import dev.tasuki.protocol.api.ApiProblem;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

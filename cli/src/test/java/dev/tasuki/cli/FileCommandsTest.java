@@ -2,10 +2,10 @@ package dev.tasuki.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.checkup.HistoryCheckup;
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Keys;
-import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.protocol.doctor.HistoryCheckup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package dev.tasuki.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.CommandRequest;
-import dev.tasuki.api.RunPage;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunView.Question;
+import dev.tasuki.protocol.api.CommandRequest;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunView.Question;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;

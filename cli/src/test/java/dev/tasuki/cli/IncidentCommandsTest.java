@@ -3,18 +3,18 @@ package dev.tasuki.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
-import dev.tasuki.api.IncidentRequest;
-import dev.tasuki.api.OpenIncidentRequest;
-import dev.tasuki.incident.IncidentCommand;
-import dev.tasuki.incident.IncidentCommandNames;
-import dev.tasuki.incident.IncidentEntry;
-import dev.tasuki.incident.IncidentOpening;
-import dev.tasuki.incident.IncidentPhase;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.incident.rule.IncidentRules;
-import dev.tasuki.incident.rule.IncidentSeverity;
-import dev.tasuki.message.Text;
-import dev.tasuki.record.Answer;
+import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentCommandNames;
+import dev.tasuki.incidents.model.IncidentEntry;
+import dev.tasuki.incidents.model.IncidentOpening;
+import dev.tasuki.incidents.model.IncidentPhase;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.rule.IncidentRules;
+import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.protocol.api.IncidentRequest;
+import dev.tasuki.protocol.api.OpenIncidentRequest;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -151,7 +151,7 @@ class IncidentCommandsTest {
   }
 
   @Test
-  void checkWarnsOfARotaThatRunsOut(@TempDir Path folder) throws IOException {
+  void checkWarnsOfAScheduleThatRunsOut(@TempDir Path folder) throws IOException {
     String rota =
         """
         people:

@@ -2,8 +2,8 @@ package dev.tasuki.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.message.Messages;
-import dev.tasuki.message.TerminalLanguage;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.TerminalLanguage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -2,12 +2,12 @@ package dev.tasuki.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.CloseRequest;
-import dev.tasuki.api.LockSummary;
-import dev.tasuki.api.TakeRequest;
-import dev.tasuki.message.Text;
-import dev.tasuki.record.Answer;
-import dev.tasuki.storm.Breaker;
+import dev.tasuki.protocol.api.CloseRequest;
+import dev.tasuki.protocol.api.LockSummary;
+import dev.tasuki.protocol.api.TakeRequest;
+import dev.tasuki.runs.breaker.Breaker;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

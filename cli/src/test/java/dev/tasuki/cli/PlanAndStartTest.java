@@ -2,11 +2,11 @@ package dev.tasuki.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.PlanAnswer;
-import dev.tasuki.api.StartAnswer;
-import dev.tasuki.message.Text;
-import dev.tasuki.plan.PlannedStep;
+import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.plan.PlannedStep;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.json.Json;
-import dev.tasuki.sandbox.standin.LoopbackHttp;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
+import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

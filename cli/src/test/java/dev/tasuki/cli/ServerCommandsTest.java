@@ -2,11 +2,11 @@ package dev.tasuki.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.ApiProblem;
-import dev.tasuki.api.RunSummary;
-import dev.tasuki.api.RunSummary.WaitsFor;
-import dev.tasuki.installation.Ports;
-import dev.tasuki.run.RunState;
+import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.protocol.api.ApiProblem;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.api.RunSummary.WaitsFor;
+import dev.tasuki.runs.view.RunState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

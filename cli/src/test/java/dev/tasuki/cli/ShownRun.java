@@ -1,17 +1,17 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.api.Links;
-import dev.tasuki.api.RunPage;
-import dev.tasuki.message.Text;
+import dev.tasuki.protocol.api.Links;
+import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.record.Mode;
-import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.RunView.Change;
-import dev.tasuki.run.RunView.Held;
-import dev.tasuki.run.RunView.Question;
-import dev.tasuki.run.UndoState;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.RunView.Change;
+import dev.tasuki.runs.view.RunView.Held;
+import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

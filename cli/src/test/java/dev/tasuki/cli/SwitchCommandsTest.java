@@ -2,14 +2,14 @@ package dev.tasuki.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.FreezeRequest;
-import dev.tasuki.api.FreezeView;
-import dev.tasuki.api.SwitchRequest;
-import dev.tasuki.api.SwitchesAnswer;
-import dev.tasuki.json.Json;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.SwitchScope;
-import dev.tasuki.switchboard.Pause;
+import dev.tasuki.protocol.api.FreezeRequest;
+import dev.tasuki.protocol.api.FreezeView;
+import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.protocol.api.SwitchesAnswer;
+import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -17,13 +17,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** No text for people exists in one language only. */
+/** No text for users exists in one language only. */
 class TwoLanguagesTest {
   private static final Path MODULES = Path.of("..");
   private static final String ENGLISH = "_en.properties";
   private static final Pattern HOLE = Pattern.compile("\\{[+#]?([0-9])");
 
-  /** Where a hand says what would happen. */
+  /** Where a handler says what would happen. */
   private static final Pattern EFFECT =
       Pattern.compile("(?:(?:effects|lines|shown)\\.add\\(|\\beffect = )[^;]*;");
 

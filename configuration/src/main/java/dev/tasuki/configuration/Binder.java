@@ -1,13 +1,13 @@
 package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.CrossReferences.Kind;
-import dev.tasuki.problem.Place;
-import dev.tasuki.problem.Problem;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.yaml.MappingReader;
-import dev.tasuki.yaml.YamlNode;
-import dev.tasuki.yaml.YamlNode.Entry;
-import dev.tasuki.yaml.YamlNode.Scalar;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.yaml.MappingReader;
+import dev.tasuki.values.yaml.YamlNode;
+import dev.tasuki.values.yaml.YamlNode.Entry;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +24,7 @@ import java.util.function.Function;
  * <p>A wrong value comes back absent, and reading goes on so that all problems are told at once.
  * What a reader puts in its place is never used: a file with an error gives no configuration.
  */
-final class Binder {
+public final class Binder {
   private final MappingReader yaml;
   private final Path folder;
   private final CrossReferences references;
@@ -36,7 +36,7 @@ final class Binder {
   }
 
   /** Binds the whole file, whose relative paths begin at {@code folder}. */
-  static <T> T file(MappingReader root, Path folder, Function<Binder, T> record) {
+  public static <T> T file(MappingReader root, Path folder, Function<Binder, T> record) {
     CrossReferences references = new CrossReferences(root.problems());
     T bound = new Binder(root, folder, references).bind(record);
     references.check();
@@ -50,25 +50,25 @@ final class Binder {
   }
 
   /** Binds a mapping that messages call {@code what}; absent if it is no mapping. */
-  <T> Optional<T> bind(YamlNode node, String what, Function<Binder, T> record) {
+  public <T> Optional<T> bind(YamlNode node, String what, Function<Binder, T> record) {
     return MappingReader.of(node, what, yaml.problems())
         .map(inner -> new Binder(inner, folder, references).bind(record));
   }
 
   /** A section that may be absent. */
-  <T> Optional<T> optional(String key, Function<Binder, T> record) {
+  public <T> Optional<T> optional(String key, Function<Binder, T> record) {
     return yaml.find(key).flatMap(node -> bind(node, "\"" + key + "\"", record));
   }
 
   /** A section of which everything has a default: left out, it is read as an empty one. */
-  <T> T section(String key, Function<Binder, T> record) {
+  public <T> T section(String key, Function<Binder, T> record) {
     return optional(key, record)
         .or(() -> bind(new YamlNode.Mapping(yaml.place(), List.of()), key, record))
         .orElseThrow();
   }
 
   /** A list of records, each called {@code what} in messages. */
-  <T> List<T> list(String key, String what, Function<Binder, T> record) {
+  public <T> List<T> list(String key, String what, Function<Binder, T> record) {
     return yaml.list(key).stream().flatMap(item -> bind(item, what, record).stream()).toList();
   }
 
@@ -78,7 +78,7 @@ final class Binder {
    * @param any what messages call any of them, such as {@code "a cluster"}
    * @param beforeName what stands before the name of one, such as {@code "the cluster "}
    */
-  <T> SortedMap<String, T> named(
+  public <T> SortedMap<String, T> named(
       String key, String any, String beforeName, BiFunction<String, Binder, T> record) {
     ValueForm<String> form = ValueForms.name(any);
     return entries(
@@ -90,7 +90,7 @@ final class Binder {
   }
 
   /** Entries by name, where names or values have a form of their own. */
-  <T> SortedMap<String, T> entries(String key, Function<Entry, Optional<T>> record) {
+  public <T> SortedMap<String, T> entries(String key, Function<Entry, Optional<T>> record) {
     SortedMap<String, T> records = new TreeMap<>();
     for (Entry entry : yaml.entries(key)) {
       record.apply(entry).ifPresent(bound -> records.put(entry.name(), bound));
@@ -101,68 +101,68 @@ final class Binder {
   /**
    * Lets the rest of the file refer to the names under this key, even if their entries are wrong.
    */
-  void declare(String key, Kind kind) {
+  public void declare(String key, Kind kind) {
     yaml.entries(key).forEach(entry -> references.declare(kind, entry.name()));
   }
 
-  <T> Optional<T> value(String key, ValueForm<T> form) {
+  public <T> Optional<T> value(String key, ValueForm<T> form) {
     return yaml.scalar(key).flatMap(scalar -> form.read(scalar, this));
   }
 
-  <T> Optional<T> required(String key, ValueForm<T> form) {
+  public <T> Optional<T> required(String key, ValueForm<T> form) {
     yaml.require(key);
     return value(key, form);
   }
 
-  <T> List<T> values(String key, ValueForm<T> form) {
+  public <T> List<T> values(String key, ValueForm<T> form) {
     return yaml.texts(key).stream().flatMap(item -> form.read(item, this).stream()).toList();
   }
 
-  <T> List<T> requiredValues(String key, ValueForm<T> form) {
+  public <T> List<T> requiredValues(String key, ValueForm<T> form) {
     yaml.require(key);
     return values(key, form);
   }
 
-  List<String> texts(String key) {
+  public List<String> texts(String key) {
     return yaml.texts(key).stream().map(Scalar::text).toList();
   }
 
-  String renamed(String key, String former) {
+  public String renamed(String key, String former) {
     return yaml.renamed(key, former);
   }
 
-  boolean has(String key) {
+  public boolean has(String key) {
     return yaml.find(key).isPresent();
   }
 
   /** Refuses a list that is written and has no value in it. */
-  void refuseEmpty(String key, String message, String hint) {
+  public void refuseEmpty(String key, String message, String hint) {
     if (has(key) && texts(key).isEmpty()) {
       refuse(key, message, hint);
     }
   }
 
-  void refuse(String key, String message, String hint) {
+  public void refuse(String key, String message, String hint) {
     refuse(yaml.keyPlace(key), message, hint);
   }
 
-  void refuse(Place place, String message, String hint) {
+  public void refuse(Place place, String message, String hint) {
     yaml.problems()
         .add(Problem.error(RunbookError.CONFIGURATION_INVALID, place, message).withHint(hint));
   }
 
   /** Refuses a value that is no {@code expected}, and gives none. */
-  <T> Optional<T> isNo(Scalar value, String expected, String hint) {
+  public <T> Optional<T> isNo(Scalar value, String expected, String hint) {
     refuse(value.place(), "\"%s\" is no %s".formatted(value.text(), expected), hint);
     return Optional.empty();
   }
 
-  void wrongKind(String what, YamlNode found, String expected) {
+  public void wrongKind(String what, YamlNode found, String expected) {
     yaml.problems().add(MappingReader.wrongKind(what, found, expected));
   }
 
   /** For what is written as in a runbook: text, booleans, durations, words. */
-  MappingReader yaml() {
+  public MappingReader yaml() {
     return yaml;
   }
 
@@ -170,7 +170,7 @@ final class Binder {
     return folder;
   }
 
-  CrossReferences references() {
+  public CrossReferences references() {
     return references;
   }
 }

@@ -6,17 +6,32 @@ import dev.tasuki.configuration.TasukiConfiguration.Links;
 import dev.tasuki.configuration.TasukiConfiguration.Listen;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.TasukiConfiguration.Temporal;
-import dev.tasuki.json.Json;
-import dev.tasuki.problem.Place;
-import dev.tasuki.problem.Problems;
-import dev.tasuki.yaml.MappingReader;
-import dev.tasuki.yaml.Misreadings;
-import dev.tasuki.yaml.SourceText;
-import dev.tasuki.yaml.SourceTexts;
-import dev.tasuki.yaml.YamlNode;
-import dev.tasuki.yaml.YamlNode.Mapping;
-import dev.tasuki.yaml.YamlNode.Scalar;
-import dev.tasuki.yaml.YamlReader;
+import dev.tasuki.configuration.alert.StormsReader;
+import dev.tasuki.configuration.incident.IncidentsReader;
+import dev.tasuki.configuration.policy.ApiReader;
+import dev.tasuki.configuration.policy.ChannelsReader;
+import dev.tasuki.configuration.policy.FreezesReader;
+import dev.tasuki.configuration.policy.MembersReader;
+import dev.tasuki.configuration.policy.PolicyReader;
+import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.configuration.secret.KeysReader;
+import dev.tasuki.configuration.systems.ProbesReader;
+import dev.tasuki.configuration.systems.SystemsReader;
+import dev.tasuki.configuration.targets.Environments;
+import dev.tasuki.configuration.targets.PodWorkReader;
+import dev.tasuki.configuration.targets.RingsReader;
+import dev.tasuki.configuration.targets.TargetsReader;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.MappingReader;
+import dev.tasuki.values.yaml.Misreadings;
+import dev.tasuki.values.yaml.SourceText;
+import dev.tasuki.values.yaml.SourceTexts;
+import dev.tasuki.values.yaml.YamlNode;
+import dev.tasuki.values.yaml.YamlNode.Mapping;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import dev.tasuki.values.yaml.YamlReader;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -34,7 +49,7 @@ import java.util.regex.Pattern;
  */
 public final class ConfigurationReader {
   private static final String LOOPBACK = "127.0.0.1";
-  static final SortedMap<String, Locale> LANGUAGES =
+  public static final SortedMap<String, Locale> LANGUAGES =
       new TreeMap<>(Map.of("en", Locale.ENGLISH, "ja", Locale.JAPANESE));
   private static final String PAGER_API = "https://events.pagerduty.com";
   private static final int STARTER_PORT = 8080;
@@ -44,7 +59,7 @@ public final class ConfigurationReader {
   private static final int LAST_PORT = 65_535;
   private static final Pattern ADDRESS =
       Pattern.compile("(?:[^\\s:/]+|\\[[0-9a-fA-F:]+]):(\\d{1,5})");
-  static final ValueForm<Integer> PORT =
+  public static final ValueForm<Integer> PORT =
       ValueForm.number(5, 1, LAST_PORT, "port", "write a number from 1 to " + LAST_PORT);
   private static final ValueForm<Integer> CACHED_RUNS =
       ValueForm.number(
@@ -106,7 +121,7 @@ public final class ConfigurationReader {
     environments.check(in.yaml().problems());
     Keys keys = in.section("keys", KeysReader::keys);
     ZoneId zone = in.value("zone", ValueForms.ZONE).orElse(ZoneOffset.UTC);
-    People people = in.section("people", section -> PeopleReader.people(section, zone));
+    People people = in.section("people", section -> MembersReader.people(section, zone));
     Optional<Path> evidence =
         in.section("evidence", store -> store.value("folder", ValueForms::path));
     TasukiConfiguration read =

@@ -1,11 +1,11 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.problem.NearestName;
-import dev.tasuki.problem.Problem;
-import dev.tasuki.problem.Problems;
+import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.yaml.YamlNode.Scalar;
+import dev.tasuki.values.problem.NearestName;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -17,21 +17,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Names that one part of the file declares and others use; checked once all is read. */
-final class CrossReferences {
-  static final String OWNER = "@owner";
+public final class CrossReferences {
+  public static final String OWNER = "@owner";
 
   /** Before the name of an integration, where it stands for who asks for something. */
-  static final String ALERT = "alert:";
+  public static final String ALERT = "alert:";
 
   private final Problems problems;
   private final Map<Kind, SortedSet<String>> declared = new EnumMap<>(Kind.class);
   private final List<Use> uses = new ArrayList<>();
 
   /** Slack user or hash of a token → member or client. */
-  final SortedMap<String, String> owners = new TreeMap<>();
+  public final SortedMap<String, String> owners = new TreeMap<>();
 
   /** What a name stands for. As the form of a value: a name that the file has to declare. */
-  enum Kind implements ValueForm<String> {
+  public enum Kind implements ValueForm<String> {
     CLUSTER("cluster"),
     ACCOUNT("account"),
     TARGET("cluster or account"),
@@ -67,7 +67,7 @@ final class CrossReferences {
     return declared.computeIfAbsent(kind, _ -> new TreeSet<>());
   }
 
-  void declare(Kind kind, String name) {
+  public void declare(Kind kind, String name) {
     known(kind).add(kind == Kind.INTEGRATION ? ALERT + name : name);
     switch (kind) {
       case CLUSTER, ACCOUNT -> known(Kind.TARGET).add(name);
@@ -76,7 +76,7 @@ final class CrossReferences {
     }
   }
 
-  boolean declared(Kind kind, String name) {
+  public boolean declared(Kind kind, String name) {
     return known(kind).contains(name);
   }
 

@@ -1,7 +1,9 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.signature.HistoryKey;
-import dev.tasuki.signature.HistoryKeys;
+import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.runs.signature.HistoryKey;
+import dev.tasuki.runs.signature.HistoryKeys;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

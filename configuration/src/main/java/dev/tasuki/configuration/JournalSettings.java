@@ -1,5 +1,7 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.configuration.secret.SecretReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

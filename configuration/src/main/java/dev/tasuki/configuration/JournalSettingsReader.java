@@ -1,6 +1,9 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.problem.Place;
+import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.configuration.secret.KeysReader;
+import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.values.problem.Place;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.problem.Problem;
-import dev.tasuki.problem.ProblemRenderer;
-import dev.tasuki.yaml.SourceText;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.problem.ProblemRenderer;
+import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

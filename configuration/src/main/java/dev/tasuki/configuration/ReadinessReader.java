@@ -1,8 +1,9 @@
 package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.CrossReferences.Kind;
+import dev.tasuki.configuration.policy.ApiReader;
 import dev.tasuki.record.Mode;
-import dev.tasuki.yaml.YamlNode.Scalar;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

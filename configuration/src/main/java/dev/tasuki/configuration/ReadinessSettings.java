@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * {@code readiness}: runbooks are tried each night, and people hear in the morning what would not
+ * {@code readiness}: runbooks are tried each night, and users hear in the morning what would not
  * work.
  *
  * @param runbooks ids; empty for all

@@ -1,8 +1,28 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.record.BreakGlass;
-import dev.tasuki.record.ContainFirst;
-import dev.tasuki.storm.Storms;
+import dev.tasuki.configuration.alert.AlertSettings;
+import dev.tasuki.configuration.incident.IncidentSettings;
+import dev.tasuki.configuration.incident.OnCallSchedule;
+import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.configuration.policy.Contact;
+import dev.tasuki.configuration.policy.Freeze;
+import dev.tasuki.configuration.policy.SlackRouting;
+import dev.tasuki.configuration.policy.Substitute;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.configuration.systems.NamedSystems;
+import dev.tasuki.configuration.systems.ProbeSettings;
+import dev.tasuki.configuration.targets.AccountLimits;
+import dev.tasuki.configuration.targets.AccountRole;
+import dev.tasuki.configuration.targets.AwsPartitions;
+import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.configuration.targets.Guarded;
+import dev.tasuki.configuration.targets.PodWork;
+import dev.tasuki.configuration.targets.Ring;
+import dev.tasuki.runs.breaker.Storms;
+import dev.tasuki.runs.signed.BreakGlass;
+import dev.tasuki.runs.signed.ContainFirst;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,8 +46,8 @@ import java.util.stream.Stream;
  * @param pagerApi base URL of PagerDuty's events, without slash at its end
  * @param evidence folder, absolute, of the payload store, one for starter and workers; absent:
  *     steps with evidence fail, and answers are at most 64 KiB
- * @param links public base URLs for people: of the Temporal Web UI and of the starter
- * @param language of what many people read at one place, Slack and the Temporal Web UI: English or
+ * @param links public base URLs for users: of the Temporal Web UI and of the starter
+ * @param language of what many users read at one place, Slack and the Temporal Web UI: English or
  *     Japanese
  * @param zone of the times that are written once for many readers, in the Temporal Web UI
  * @param pods what may be run within clusters
@@ -70,7 +90,7 @@ public record TasukiConfiguration(
     freezes = sorted(freezes);
   }
 
-  static <V> SortedMap<String, V> sorted(SortedMap<String, V> map) {
+  public static <V> SortedMap<String, V> sorted(SortedMap<String, V> map) {
     return Collections.unmodifiableSortedMap(new TreeMap<>(map));
   }
 
@@ -110,7 +130,7 @@ public record TasukiConfiguration(
    * An AWS account.
    *
    * @param regions the first is the default
-   * @param endpoint replaces AWS's own, for stand-ins
+   * @param endpoint replaces AWS's own, for fakes
    * @param accessKeyId with {@code secretAccessKey}, a fixed identity; otherwise the SDK's default
    *     chain
    * @param pool as of a cluster
@@ -151,14 +171,14 @@ public record TasukiConfiguration(
    * @param members by name, in lower case
    * @param groups by name with {@code @}
    * @param roles a group that runbooks name → the one that it is here
-   * @param duty rotas by name. Their groups are among {@code groups}, with everybody who is on duty
-   *     at some time as members; {@link #membersOf} says who is in one now
+   * @param duty on-call schedules by name. Their groups are among {@code groups}, with everybody
+   *     who is on call at some time as members; {@link #membersOf} says who is in one now
    */
   public record People(
       SortedMap<String, Member> members,
       SortedMap<String, Group> groups,
       SortedMap<String, String> roles,
-      SortedMap<String, DutyRota> duty) {
+      SortedMap<String, OnCallSchedule> duty) {
     public People {
       members = sorted(members);
       groups = sorted(groups);
@@ -166,7 +186,7 @@ public record TasukiConfiguration(
       duty = sorted(duty);
     }
 
-    /** People of whom runbooks know the groups. */
+    /** Members of whom runbooks know the groups. */
     public People(SortedMap<String, Member> members, SortedMap<String, Group> groups) {
       this(members, groups, new TreeMap<>(), new TreeMap<>());
     }
@@ -194,7 +214,7 @@ public record TasukiConfiguration(
 
     /** The same without those who stand in. */
     public List<String> listedIn(Group group, Instant now) {
-      for (DutyRota rota : duty.values()) {
+      for (OnCallSchedule rota : duty.values()) {
         if (group.name().equals(rota.group())) {
           return rota.onDuty(now);
         }
@@ -244,7 +264,7 @@ public record TasukiConfiguration(
   public record Token(String hash, LocalDate expires) {}
 
   /**
-   * People who answer for something together.
+   * Members who answer for something together.
    *
    * @param escalatesTo the group, with {@code @}, that is asked once this one has not answered in
    *     time; empty if none

@@ -1,7 +1,7 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.problem.NearestName;
-import dev.tasuki.yaml.YamlNode.Scalar;
+import dev.tasuki.values.problem.NearestName;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.time.DateTimeException;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +9,7 @@ import java.util.function.Function;
 
 /** What a single value of {@code tasuki.yml} must look like, and what it means. */
 @FunctionalInterface
-interface ValueForm<T> {
+public interface ValueForm<T> {
   /** The meaning of a value; what is wrong with it is told to the binder. */
   Optional<T> read(Scalar value, Binder in);
 

@@ -1,8 +1,9 @@
 package dev.tasuki.configuration;
 
-import dev.tasuki.problem.Place;
-import dev.tasuki.type.MomentText;
-import dev.tasuki.yaml.YamlNode.Scalar;
+import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.type.MomentText;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.InvalidPathException;
@@ -12,35 +13,35 @@ import java.time.ZoneId;
 import java.util.Optional;
 
 /** The forms of values that several sections of {@code tasuki.yml} have. */
-final class ValueForms {
-  static final String KEBAB_CASE = "[a-z][a-z0-9]*(?:-[a-z0-9]+)*";
-  static final String LOWER_CASE_ID = "[a-z0-9][a-z0-9._-]{0,62}";
+public final class ValueForms {
+  public static final String KEBAB_CASE = "[a-z][a-z0-9]*(?:-[a-z0-9]+)*";
+  public static final String LOWER_CASE_ID = "[a-z0-9][a-z0-9._-]{0,62}";
 
-  static final ValueForm<String> POOL =
+  public static final ValueForm<String> POOL =
       ValueForm.matching(
           KEBAB_CASE, "name of a pool", "names are kebab-case, such as \"production\"");
-  static final ValueForm<String> REGION =
+  public static final ValueForm<String> REGION =
       ValueForm.matching(
           "[a-z]{2}(?:-[a-z]+)+-\\d", "AWS region", "write one such as ap-northeast-1");
-  static final ValueForm<String> EKS_NAME =
+  public static final ValueForm<String> EKS_NAME =
       ValueForm.matching(
           "[A-Za-z0-9][A-Za-z0-9_-]{0,99}", "name of an EKS cluster", "write it as EKS has it");
-  static final ValueForm<ZoneId> ZONE =
+  public static final ValueForm<ZoneId> ZONE =
       ValueForm.time(ZoneId::of, "time zone", "write one such as \"Asia/Tokyo\" or \"UTC\"");
 
   private ValueForms() {}
 
-  static ValueForm<String> name(String ofWhat) {
+  public static ValueForm<String> name(String ofWhat) {
     return ValueForm.matching(
         KEBAB_CASE, "name of " + ofWhat, "names are kebab-case, such as \"prod-a\"");
   }
 
-  static Optional<Instant> instant(Scalar value, Binder in) {
+  public static Optional<Instant> instant(Scalar value, Binder in) {
     return MomentText.parse(value.text())
         .or(() -> in.isNo(value, "point in time", MomentText.mend(value.text())));
   }
 
-  static Optional<String> url(Scalar value, Binder in) {
+  public static Optional<String> url(Scalar value, Binder in) {
     return isWebUrl(value.text())
         ? Optional.of(value.text())
         : in.isNo(
@@ -60,11 +61,11 @@ final class ValueForms {
   }
 
   /** A URL without the slash at its end. */
-  static Optional<String> baseUrl(Scalar value, Binder in) {
+  public static Optional<String> baseUrl(Scalar value, Binder in) {
     return url(value, in).map(url -> url.replaceFirst("/$", ""));
   }
 
-  static Optional<Path> path(Scalar value, Binder in) {
+  public static Optional<Path> path(Scalar value, Binder in) {
     try {
       return Optional.of(in.folder().resolve(value.text()).normalize());
     } catch (InvalidPathException e) {
@@ -77,7 +78,7 @@ final class ValueForms {
    * the rendered problem: who mistakes this key for one that takes the secret itself has written it
    * there.
    */
-  static ValueForm<SecretReference> secret(String key) {
+  public static ValueForm<SecretReference> secret(String key) {
     ValueForm<String> text =
         secret(
             key,
@@ -87,7 +88,7 @@ final class ValueForms {
   }
 
   /** Likewise, for references of another form. */
-  static ValueForm<String> secret(String key, String pattern, String hint) {
+  public static ValueForm<String> secret(String key, String pattern, String hint) {
     return (value, in) -> {
       if (value.text().matches(pattern)) {
         return Optional.of(value.text());

@@ -3,7 +3,7 @@ package dev.tasuki.configuration;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Where people look at a run in the Temporal Web UI. */
+/** Where users look at a run in the Temporal Web UI. */
 public final class WebUi {
   private final String runs;
 

@@ -3,8 +3,8 @@ package dev.tasuki.configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.tasuki.configuration.ClusterAccess.Login;
-import dev.tasuki.problem.Problem;
+import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.values.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.tasuki.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.runs.signature.SigningKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

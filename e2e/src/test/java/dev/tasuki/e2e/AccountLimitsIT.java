@@ -2,18 +2,18 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.message.ResourceText;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.AwsRequest;
-import dev.tasuki.sandbox.aws.AwsStandIn;
+import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.aws.wire.WireModels;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.tools.Tools;
+import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,12 +84,12 @@ final class AccountLimitsIT {
 
   private final Path library;
   @AutoClose private final Sandbox sandbox;
-  @AutoClose private final AwsStandIn aws;
+  @AutoClose private final FakeAws aws;
   private final Recovery watch;
 
   AccountLimitsIT(@TempDir Path folder) throws IOException {
     Tools tools = SharedSandbox.tools().fetch();
-    aws = AwsStandIn.alone(WireModels.of(tools), "eu-west-1");
+    aws = FakeAws.alone(WireModels.of(tools), "eu-west-1");
     sandbox =
         Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
     library = OwnRunbook.runbooksIn(folder, sandbox);
@@ -135,7 +135,7 @@ final class AccountLimitsIT {
 
   @Test
   void aNewWorkerFinishesATypedActionWithoutASecondChange() throws IOException {
-    aws.play(ResourceText.of(AwsStandIn.class, "scenarios/full-volume.yaml"));
+    aws.play(ResourceText.of(FakeAws.class, "scenarios/full-volume.yaml"));
     Predicate<AwsRequest> grows =
         request -> request.action().equals("ModifyVolume") && !request.parameters().has("DryRun");
     Barrier answer = aws.hold(grows, Moment.AFTER_EFFECT);

@@ -1,7 +1,7 @@
 package dev.tasuki.e2e;
 
-import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

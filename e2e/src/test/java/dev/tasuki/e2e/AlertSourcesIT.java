@@ -8,12 +8,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.api.AlertEntry;
-import dev.tasuki.api.RunSummary;
-import dev.tasuki.json.Json;
+import dev.tasuki.protocol.api.AlertEntry;
+import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.record.Mode;
-import dev.tasuki.run.RunView;
-import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.runbook.testing.RunbookTestAlert;
+import dev.tasuki.runbook.trigger.AlertPlace;
+import dev.tasuki.runbook.trigger.AlertSeverity;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -21,10 +22,9 @@ import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.alert.SourcePost;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
-import dev.tasuki.sandbox.slack.SlackStandIn;
-import dev.tasuki.trial.TrialAlert;
-import dev.tasuki.trigger.AlertPlace;
-import dev.tasuki.trigger.AlertSeverity;
+import dev.tasuki.sandbox.slack.FakeSlack;
+import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,8 +69,8 @@ final class AlertSourcesIT {
     sandbox.startApplications();
   }
 
-  private static TrialAlert alert(String source, String name, AlertSeverity severity) {
-    return new TrialAlert(
+  private static RunbookTestAlert alert(String source, String name, AlertSeverity severity) {
+    return new RunbookTestAlert(
         source,
         new TreeMap<>(Map.of("alertname", name, "service", "shop")),
         new TreeMap<>(),
@@ -167,7 +167,7 @@ final class AlertSourcesIT {
   void aProposalHasAButtonThatStartsTheRunbookWithTheValuesOfTheAlert()
       throws InterruptedException {
     String looked = sandbox.send(alert("guardduty", "offer-shop", AlertSeverity.HIGH)).getFirst();
-    SlackStandIn slack = sandbox.slack().standIn();
+    FakeSlack slack = sandbox.slack().fake();
     DemoPerson hanako = sandbox.person("hanako");
     Supplier<Optional<ChannelMessage>> offer =
         () ->

@@ -14,194 +14,217 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.tasuki.sandbox.process.ProgramOutput;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 
-/**
- * The arrows of docs/develop/architecture.md, between rooms; Enforcer keeps those between modules.
- */
+/** The rules of docs/develop/architecture.md. Enforcer keeps the dependencies between modules. */
 final class ArchitectureTest {
-  private static final String[] SHARED = {
-    "dev.tasuki.api..",
-    "dev.tasuki.attempt..",
-    "dev.tasuki.blockkit..",
-    "dev.tasuki.catalogue..",
-    "dev.tasuki.check..",
-    "dev.tasuki.checkup..",
-    "dev.tasuki.configuration..",
-    "dev.tasuki.definition..",
-    "dev.tasuki.expression..",
-    "dev.tasuki.format..",
-    "dev.tasuki.given..",
-    "dev.tasuki.iam..",
-    "dev.tasuki.incident..",
-    "dev.tasuki.incidentmessage..",
-    "dev.tasuki.installation..",
-    "dev.tasuki.journal",
-    "dev.tasuki.journal.bundle",
-    "dev.tasuki.journal.chain",
-    "dev.tasuki.json..",
-    "dev.tasuki.library..",
-    "dev.tasuki.link..",
-    "dev.tasuki.message..",
-    "dev.tasuki.outline..",
-    "dev.tasuki.parameter..",
-    "dev.tasuki.parse..",
-    "dev.tasuki.payload..",
-    "dev.tasuki.pinned..",
-    "dev.tasuki.plan..",
-    "dev.tasuki.policy..",
-    "dev.tasuki.problem..",
-    "dev.tasuki.record..",
-    "dev.tasuki.run..",
-    "dev.tasuki.runmessage..",
-    "dev.tasuki.schema..",
-    "dev.tasuki.signature..",
-    "dev.tasuki.slackapp..",
-    "dev.tasuki.storm..",
-    "dev.tasuki.switchboard..",
-    "dev.tasuki.trial..",
-    "dev.tasuki.search..",
-    "dev.tasuki.trigger..",
-    "dev.tasuki.type..",
-    "dev.tasuki.yaml.."
-  };
-  private static final String[] WORKFLOWS = {
-    "dev.tasuki.breaker..",
-    "dev.tasuki.coordination..",
-    "dev.tasuki.handler..",
-    "dev.tasuki.history..",
-    "dev.tasuki.interpreter..",
-    "dev.tasuki.lock..",
-    "dev.tasuki.memory..",
-    "dev.tasuki.targetcount..",
-    "dev.tasuki.namespace..",
-    "dev.tasuki.review..",
-    "dev.tasuki.switches..",
-    "dev.tasuki.workflow.."
-  };
-  private static final String[] ACTIVITIES = {
-    "dev.tasuki.activity..",
-    "dev.tasuki.argocd..",
-    "dev.tasuki.aws..",
-    "dev.tasuki.certificate..",
-    "dev.tasuki.certmanager..",
-    "dev.tasuki.evidence..",
-    "dev.tasuki.github..",
-    "dev.tasuki.hands..",
-    "dev.tasuki.helm..",
-    "dev.tasuki.incidenthand..",
-    "dev.tasuki.knowledge..",
-    "dev.tasuki.mail..",
-    "dev.tasuki.phone..",
-    "dev.tasuki.probe..",
-    "dev.tasuki.kubernetes..",
-    "dev.tasuki.mesh..",
-    "dev.tasuki.monitoring..",
-    "dev.tasuki.notice..",
-    "dev.tasuki.outbound..",
-    "dev.tasuki.pager..",
-    "dev.tasuki.people..",
-    "dev.tasuki.pipeline..",
-    "dev.tasuki.slack..",
-    "dev.tasuki.ticket..",
-    "dev.tasuki.trust.."
-  };
-  private static final String[] APPLICATIONS = {
-    "dev.tasuki.worker..", "dev.tasuki.starter..", "dev.tasuki.sandbox..", "dev.tasuki.cli.."
-  };
+  private static final int MOST_TYPES = 30;
 
-  private static final String[] JOURNAL_STORES = {"dev.tasuki.journal.store"};
-  private static final String[] BENCH = {"dev.tasuki.bench.."};
+  /** Own actions were written against these names, so they stay outside their modules' packages. */
+  private static final Set<String> RELEASED =
+      Stream.of(
+              "activity.ActionHandler",
+              "activity.ApprovedFacts",
+              "activity.Attempt",
+              "activity.Hand",
+              "activity.HandlerContracts",
+              "activity.Prepared",
+              "activity.PreparingHand",
+              "activity.PreparingHandler",
+              "activity.ReadingHand",
+              "activity.ReadingHandler",
+              "activity.SwitchedOff",
+              "attempt.ActionAnswer",
+              "attempt.ActionCall",
+              "attempt.Look",
+              "attempt.ProbeAnswer",
+              "attempt.RunReference",
+              "json.Json",
+              "problem.ErrorCategory",
+              "problem.RunbookError",
+              "problem.RunbookException",
+              "record.Mode",
+              "record.Target",
+              "trust.Proven")
+          .map(name -> "dev.tasuki." + name)
+          .collect(Collectors.toUnmodifiableSet());
 
-  private static final JavaClasses HOUSE =
+  /** Each feature's one package name, and the other names that it might be given. */
+  private static final Map<String, String> FEATURES =
+      Map.of(
+          "alert", "alerts|alarms?|alerting",
+          "breaker", "breakers|storms?",
+          "doctor", "checkups?",
+          "incident", "incident.+|coordination",
+          "lock", "locks|locking",
+          "pause", "pauses|switch.*|freezes?",
+          "slack", "slack.+|chat");
+
+  private static final JavaClasses MAIN =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .importPackages("dev.tasuki");
 
-  private static DescribedPredicate<JavaClass> in(String[]... rooms) {
-    return resideInAnyPackage(Stream.of(rooms).flatMap(Arrays::stream).toArray(String[]::new));
+  private static final DescribedPredicate<JavaClass> WORKFLOWS = in("workflows");
+  private static final DescribedPredicate<JavaClass> ACTIVITIES =
+      in("activities", "activity", "trust");
+  private static final DescribedPredicate<JavaClass> APPLICATIONS =
+      in("worker", "starter", "sandbox", "cli");
+  private static final DescribedPredicate<JavaClass> SHARED =
+      resideInAnyPackage("dev.tasuki..")
+          .and(not(WORKFLOWS.or(ACTIVITIES).or(APPLICATIONS).or(in("journal.store", "bench"))));
+
+  private static DescribedPredicate<JavaClass> in(String... packages) {
+    return resideInAnyPackage(
+        Stream.of(packages).map(name -> "dev.tasuki." + name + "..").toArray(String[]::new));
   }
 
-  private static void assertKnowNone(
+  private static void assertUseNone(
       DescribedPredicate<JavaClass> these, DescribedPredicate<JavaClass> others) {
-    noClasses().that(these).should().dependOnClassesThat(others).check(HOUSE);
+    noClasses().that(these).should().dependOnClassesThat(others).check(MAIN);
+  }
+
+  /** Without nested classes, package-info, and those that Micronaut generates. */
+  private static Stream<JavaClass> writtenTypes() {
+    return MAIN.stream().filter(type -> type.getName().matches("[\\w.]+"));
+  }
+
+  private static String rootPackageOfModule(JavaClass type) {
+    Matcher module =
+        Pattern.compile("([\\w-]+)/target/(classes/|[^/]+\\.jar!)")
+            .matcher(type.getSource().orElseThrow().getUri().toString());
+    assertThat(module.find()).as("%s comes from a module", type.getName()).isTrue();
+    return "dev.tasuki." + module.group(1).replace("runbook-defs", "runbook");
   }
 
   @Test
-  void everyRoomIsKnownHere() {
-    assertThat(HOUSE)
-        .allMatch(in(SHARED, WORKFLOWS, ACTIVITIES, APPLICATIONS, JOURNAL_STORES, BENCH));
-    // A scan that sees nothing would pass everything.
-    assertThat(HOUSE.size()).isGreaterThan(250);
+  void aModuleHoldsOnlyThePackagesOfItsName() {
+    assertThat(
+            writtenTypes()
+                .filter(type -> !type.getName().startsWith(rootPackageOfModule(type) + "."))
+                .map(JavaClass::getName))
+        .containsExactlyInAnyOrderElementsOf(RELEASED);
   }
 
   @Test
-  void theSharedModulesKnowNothingAboveThem() {
-    assertKnowNone(in(SHARED), in(WORKFLOWS, ACTIVITIES, APPLICATIONS));
-    assertKnowNone(
-        in(SHARED),
+  void aFeatureHasTheSamePackageNameInEveryModule() {
+    Set<String> names =
+        writtenTypes()
+            .map(type -> type.getPackageName().split("\\.", -1))
+            .filter(parts -> parts.length > 3)
+            .map(parts -> parts[3])
+            .collect(Collectors.toUnmodifiableSet());
+    assertThat(names).containsAll(FEATURES.keySet());
+    FEATURES.forEach(
+        (feature, others) ->
+            assertThat(names).as("call it %s", feature).noneMatch(name -> name.matches(others)));
+  }
+
+  @Test
+  void noPackageHasMoreThanThirtyTypes() {
+    assertThat(
+            writtenTypes()
+                .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()))
+                .entrySet())
+        .as("split it by subject")
+        .filteredOn(size -> size.getValue() > MOST_TYPES)
+        .isEmpty();
+  }
+
+  @Test
+  void theClassesThatTheArchitecturePageStartsAtExist() throws IOException {
+    String page =
+        Files.readString(
+            Path.of(System.getProperty("tasuki.home", ".."), "docs/develop/architecture.md"));
+    List<String> named =
+        Pattern.compile("`((?:[a-z]+\\.)+[A-Z]\\w+)`")
+            .matcher(page)
+            .results()
+            .map(name -> "dev.tasuki." + name.group(1))
+            .toList();
+    assertThat(named).isNotEmpty().isSubsetOf(writtenTypes().map(JavaClass::getName).toList());
+  }
+
+  @Test
+  void theSharedModulesUseNothingAboveThem() {
+    assertUseNone(SHARED, WORKFLOWS.or(ACTIVITIES).or(APPLICATIONS));
+    assertUseNone(
+        SHARED,
         resideInAnyPackage(
             "io.temporal..", "software.amazon..", "io.fabric8..", "com.slack..", "io.micronaut.."));
   }
 
   @Test
-  void workflowsKnowOnlyTheDefinitions() {
-    assertKnowNone(in(WORKFLOWS), in(ACTIVITIES, APPLICATIONS));
+  void workflowsUseOnlyTheSharedModules() {
+    assertUseNone(WORKFLOWS, ACTIVITIES.or(APPLICATIONS));
   }
 
   @Test
-  void nobodyKnowsTheBench() {
-    assertKnowNone(not(in(BENCH)), in(BENCH));
+  void nothingUsesTheBench() {
+    assertUseNone(not(in("bench")), in("bench"));
   }
 
   @Test
-  void theInterpreterKnowsNoTemporal() {
-    assertKnowNone(
-        resideInAnyPackage("dev.tasuki.interpreter.."),
-        resideInAnyPackage("io.temporal..", "dev.tasuki.workflow..", "dev.tasuki.handler.."));
+  void theInterpreterUsesNoTemporal() {
+    assertUseNone(
+        in("workflows.interpreter"),
+        in("workflows.run", "workflows.handler").or(resideInAnyPackage("io.temporal..")));
   }
 
   @Test
-  void handsKnowNeitherTheInterpreterNorTheApplications() {
-    assertKnowNone(
-        in(ACTIVITIES), in(WORKFLOWS, APPLICATIONS).or(resideInAnyPackage("io.micronaut..")));
+  void handlersUseNeitherWorkflowsNorApplications() {
+    assertUseNone(ACTIVITIES, WORKFLOWS.or(APPLICATIONS).or(resideInAnyPackage("io.micronaut..")));
   }
 
   @Test
-  void eachSystemsClientStaysInItsRoom() {
-    assertKnowNone(
-        in(ACTIVITIES).and(not(resideInAnyPackage("dev.tasuki.aws..", "dev.tasuki.activity.."))),
+  void eachSystemsClientStaysInItsPackage() {
+    assertUseNone(
+        ACTIVITIES.and(not(in("activities.aws", "activities.dispatch"))),
         resideInAnyPackage("software.amazon.."));
-    assertKnowNone(
-        in(ACTIVITIES).and(not(resideInAnyPackage("dev.tasuki.slack..", "dev.tasuki.activity.."))),
+    assertUseNone(
+        ACTIVITIES.and(not(in("activities.slack", "activities.dispatch"))),
         resideInAnyPackage("com.slack.."));
   }
 
   @Test
-  void theStarterHoldsNoHandsAndNoClouds() {
-    assertKnowNone(
-        resideInAnyPackage("dev.tasuki.starter.."),
-        in(ACTIVITIES)
-            .or(resideInAnyPackage("dev.tasuki.worker..", "software.amazon..", "io.fabric8..")));
+  void theStarterHoldsNoHandlersAndNoCloudClients() {
+    assertUseNone(
+        in("starter"),
+        ACTIVITIES.or(in("worker")).or(resideInAnyPackage("software.amazon..", "io.fabric8..")));
   }
 
   @Test
-  void onlyTheApplicationsKnowMicronaut() {
-    assertKnowNone(
-        not(resideInAnyPackage("dev.tasuki.worker..", "dev.tasuki.starter..")),
-        resideInAnyPackage("io.micronaut.."));
+  void onlyWorkerAndStarterUseMicronaut() {
+    assertUseNone(not(in("worker", "starter")), resideInAnyPackage("io.micronaut.."));
   }
 
   @Test
-  void roomsDoNotKnowEachOtherInCircles() {
-    slices().matching("dev.tasuki.(*)..").should().beFreeOfCycles().check(HOUSE);
+  void thePackagesOfALibraryModuleHaveNoCycles() {
+    for (String module :
+        List.of(
+            "values",
+            "runs",
+            "incidents",
+            "runbook",
+            "protocol",
+            "slack",
+            "journal",
+            "workflows",
+            "activities")) {
+      slices().matching("dev.tasuki." + module + ".(*)..").should().beFreeOfCycles().check(MAIN);
+    }
   }
 
   @Test
@@ -215,25 +238,26 @@ final class ArchitectureTest {
         .accessField(System.class, "out")
         .orShould()
         .accessField(System.class, "err")
-        .check(HOUSE);
-    // TrialServer only sets the level of a logger of gRPC.
-    NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING.check(HOUSE.that(not(simpleName("TrialServer"))));
+        .check(MAIN);
+    // RunbookTestServer only sets the level of a logger of gRPC.
+    NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING.check(MAIN.that(not(simpleName("RunbookTestServer"))));
   }
 
   @Test
   void noClassNameExistsTwice() {
     assertThat(
-            HOUSE.stream()
+            MAIN.stream()
                 // Nested classes have it in their names, and those that Micronaut generates.
                 .filter(type -> !type.getName().contains("$"))
+                .filter(type -> !type.isAnnotatedWith(Deprecated.class))
                 .map(JavaClass::getSimpleName)
                 .filter(name -> !name.equals("package-info")))
         .doesNotHaveDuplicates();
   }
 
   @Test
-  void everyRoomIsNullMarked() {
-    assertThat(HOUSE).allMatch(type -> type.getPackage().isAnnotatedWith(NullMarked.class));
+  void everyPackageIsNullMarked() {
+    assertThat(MAIN).allMatch(type -> type.getPackage().isAnnotatedWith(NullMarked.class));
   }
 
   @Test

@@ -2,9 +2,9 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.documents.MarkdownPage;
 import dev.tasuki.e2e.documents.OtherPrograms;
-import dev.tasuki.installation.Release;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people install: unpacked, moved, and started by a Java that has no compiler. */
+/** What users install: unpacked, moved, and started by a Java that has no compiler. */
 final class ArchiveIT {
   private static final String NAME = "tasuki-" + Release.VERSION;
 

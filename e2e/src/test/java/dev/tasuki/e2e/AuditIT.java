@@ -3,12 +3,12 @@ package dev.tasuki.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.DecisionRequest;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.journal.chain.JournalNames;
-import dev.tasuki.record.Verdict;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;

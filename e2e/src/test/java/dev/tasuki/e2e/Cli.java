@@ -1,8 +1,8 @@
 package dev.tasuki.e2e;
 
 import dev.tasuki.cli.Tasuki;
-import dev.tasuki.installation.ClassArchive;
-import dev.tasuki.installation.Installation;
+import dev.tasuki.configuration.installation.ClassArchive;
+import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ProgramOutput;

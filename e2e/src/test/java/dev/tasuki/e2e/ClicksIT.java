@@ -2,16 +2,16 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.record.QuestionReference;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.EphemeralMessage;
+import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.Signing;
-import dev.tasuki.sandbox.slack.SlackStandIn;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -36,29 +36,29 @@ final class ClicksIT {
     String hanako = sandbox.person(DemoPerson.HANAKO).slackUser();
     String taro = sandbox.person(DemoPerson.TARO).slackUser();
     String jiro = sandbox.person(DemoPerson.JIRO).slackUser();
-    SlackStandIn slack = sandbox.slack().standIn();
+    FakeSlack slack = sandbox.slack().fake();
 
     for (Signing bad : List.of(Signing.WRONG_SECRET, Signing.TOO_OLD, Signing.NONE)) {
-      assertThat(slack.clickAs(hanako, question.ts(), QuestionReference.APPROVE, bad).status())
+      assertThat(slack.clickAs(hanako, question.ts(), ApprovalReference.APPROVE, bad).status())
           .as("signature %s", bad)
           .isEqualTo(401);
       assertTold(slack, hanako, "nothing was changed");
     }
-    slack.clickAs(jiro, question.ts(), QuestionReference.APPROVE);
+    slack.clickAs(jiro, question.ts(), ApprovalReference.APPROVE);
     assertTold(slack, jiro, "TSK312");
     assertThat(recovery.awaitQuestion(run).questions().getFirst().approved()).isEmpty();
     recovery.assertUntouched();
 
     int before = told(slack, hanako).size();
-    assertThat(slack.clickAs(hanako, question.ts(), QuestionReference.APPROVE).status())
+    assertThat(slack.clickAs(hanako, question.ts(), ApprovalReference.APPROVE).status())
         .isEqualTo(200);
-    slack.clickStale(hanako, question, QuestionReference.APPROVE);
+    slack.clickStale(hanako, question, ApprovalReference.APPROVE);
     assertThat(Await.until(SOON, () -> told(slack, hanako).size() >= before + 2)).isTrue();
     RunView end = recovery.awaitEnd(run);
     recovery.assertReplacedOnce(end);
     assertThat(end.changes()).allMatch(change -> change.approvedBy().equals(List.of("hanako")));
 
-    slack.clickStale(taro, question, QuestionReference.APPROVE);
+    slack.clickStale(taro, question, ApprovalReference.APPROVE);
     assertTold(slack, taro, "TSK314");
   }
 
@@ -66,7 +66,7 @@ final class ClicksIT {
   void whoAskedForTheRunCannotApproveItByAClick(Sandbox sandbox) throws InterruptedException {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String hanako = sandbox.person(DemoPerson.HANAKO).slackUser();
-    SlackStandIn slack = sandbox.slack().standIn();
+    FakeSlack slack = sandbox.slack().fake();
     String command =
         "start node-replace node=%s target=%s patience=5s steady=5s mode=execute"
             .formatted(recovery.node(), sandbox.clusterName());
@@ -74,30 +74,30 @@ final class ClicksIT {
     slack.command(hanako, command + " " + confirmation(slack, hanako) + sandbox.clusterName());
     String run = started(slack, hanako);
     recovery.awaitQuestion(run);
-    slack.clickAs(hanako, question(sandbox, run).ts(), QuestionReference.APPROVE);
+    slack.clickAs(hanako, question(sandbox, run).ts(), ApprovalReference.APPROVE);
     assertTold(slack, hanako, "TSK313");
     recovery.assertUntouched();
     slack.submitDeny(
         sandbox.person(DemoPerson.TARO).slackUser(),
         question(sandbox, run).ts(),
-        QuestionReference.DENY,
+        ApprovalReference.DENY,
         "a test");
     assertThat(recovery.awaitEnd(run).state()).isEqualTo(RunState.DENIED);
     recovery.assertUntouched();
   }
 
   private static ChannelMessage question(Sandbox sandbox, String run) {
-    return new SeenInSlack(sandbox).message(run, QuestionReference.APPROVE);
+    return new SeenInSlack(sandbox).message(run, ApprovalReference.APPROVE);
   }
 
-  private static void assertTold(SlackStandIn slack, String user, String words) {
+  private static void assertTold(FakeSlack slack, String user, String words) {
     assertThat(Await.until(SOON, () -> told(slack, user).stream().anyMatch(t -> t.contains(words))))
         .as("%s is told \"%s\"; was told: %s", user, words, told(slack, user))
         .isTrue();
   }
 
   /** What this person is asked to add once they have seen the plan. */
-  private static String confirmation(SlackStandIn slack, String user) {
+  private static String confirmation(FakeSlack slack, String user) {
     Pattern asked = Pattern.compile("confirm:[0-9a-f]+:");
     assertThat(
             Await.until(
@@ -109,7 +109,7 @@ final class ClicksIT {
   }
 
   /** The run that this person was told of last. */
-  private static String started(SlackStandIn slack, String user) {
+  private static String started(FakeSlack slack, String user) {
     return UnattendedSandbox.await(
             () -> told(slack, user).stream().filter(text -> text.contains("Started")).toList(),
             all -> !all.isEmpty())
@@ -117,7 +117,7 @@ final class ClicksIT {
         .replaceAll("(?s).*Started `([^`]+)`.*", "$1");
   }
 
-  private static List<String> told(SlackStandIn slack, String user) {
+  private static List<String> told(FakeSlack slack, String user) {
     return slack.ephemeral(user).stream().map(EphemeralMessage::text).toList();
   }
 }

@@ -2,9 +2,9 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.record.Verdict;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import java.util.ArrayList;

@@ -4,22 +4,22 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Duration;
-import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.JournalSettings;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.installation.Ports;
+import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.SharedJournal;
-import dev.tasuki.json.Json;
-import dev.tasuki.namespace.sharing.SharingCheckup;
-import dev.tasuki.namespace.sharing.SharingWatch;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.kubernetes.KubernetesStandIn;
+import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.slack.SlackStandIn;
+import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.SlackUser;
-import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
+import dev.tasuki.workflows.namespace.sharing.SharingWatch;
 import io.temporal.api.workflowservice.v1.RegisterNamespaceRequest;
 import java.io.IOException;
 import java.net.URI;
@@ -153,10 +153,10 @@ final class DoctorIT {
     file("bot-token", TOKEN, "rw-------");
     Files.createDirectory(folder.resolve("runbooks"));
     file("runbooks/torn.yaml", "runbook: torn\ntitel: x\nsteps: []\n", "rw-r--r--");
-    try (KubernetesStandIn cluster = KubernetesStandIn.start(0);
-        SlackStandIn slack =
-            SlackStandIn.start(
-                new SlackStandIn.Options(
+    try (FakeKubernetes cluster = FakeKubernetes.start(0);
+        FakeSlack slack =
+            FakeSlack.start(
+                new FakeSlack.Options(
                     0,
                     TOKEN,
                     "T0DOCTOR",

@@ -3,8 +3,8 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.library.Library;
-import dev.tasuki.yaml.SourceText;
+import dev.tasuki.runbook.library.Library;
+import dev.tasuki.values.yaml.SourceText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,15 +2,15 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.incident.IncidentRun;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.incident.drill.DrillProgress;
-import dev.tasuki.incident.drill.DrillScore;
-import dev.tasuki.json.Json;
+import dev.tasuki.incidents.drill.DrillProgress;
+import dev.tasuki.incidents.drill.DrillScore;
+import dev.tasuki.incidents.model.IncidentRun;
+import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A drill from its file to its score and report, on real parts, as people type it. */
+/** A drill from its file to its score and report, on real parts, as users type it. */
 @Timeout(1200)
 @OnlyInKillMatrix
 final class DrillIT {

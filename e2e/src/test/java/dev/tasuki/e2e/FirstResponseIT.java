@@ -4,15 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.api.FreezeRequest;
-import dev.tasuki.json.Json;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.FreezeRequest;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.AwsRequest;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One run with every probe, all knowledge and every way to people, in which two answers are lost.
+ * One run with every probe, all knowledge and every way to users, in which two answers are lost.
  */
 @Timeout(600)
 final class FirstResponseIT {
@@ -95,7 +95,7 @@ final class FirstResponseIT {
               "To: hanako@example.com, taro@example.com",
               "X-Runbook-Key: tasuki-",
               "channel=C0OPENED1");
-      String slack = sandbox.slack().standIn().calls().toString();
+      String slack = sandbox.slack().fake().calls().toString();
       assertThat(slack)
           .contains(
               "http true, tcp true, tls false, dns timed out, sql 42, freeze sale, try node-replace, acknowledged true",

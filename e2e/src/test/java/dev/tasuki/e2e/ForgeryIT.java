@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.json.Json;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.ProgramOutput;
-import dev.tasuki.signature.SigningKeys;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.client.WorkflowOptions;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Straight at the Temporal frontend, as somebody who holds the namespace: whatever is forged there,
- * nothing changes at the stand-ins, and each attempt is on record.
+ * nothing changes at the fakes, and each attempt is on record.
  */
 @ExtendWith(SharedSandbox.class)
 @Timeout(600)

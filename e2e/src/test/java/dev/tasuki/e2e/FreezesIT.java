@@ -2,15 +2,15 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.FreezeRequest;
-import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.FreezeRequest;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What a freeze promises, on real parts, counted at stand-ins. */
+/** What a freeze promises, on real parts, counted at fakes. */
 @ExtendWith(SharedSandbox.class)
 @Timeout(600)
 final class FreezesIT {
@@ -123,7 +123,7 @@ final class FreezesIT {
     assertThat(new Cli(sandbox, "hanako").say("freezes")).doesNotContain(DECLARED);
   }
 
-  /** Where people look. */
+  /** Where users look. */
   private static void assertShown(Sandbox sandbox, String run, String freeze, String by) {
     Cli cli = new Cli(sandbox, "hanako");
     assertThat(cli.say("freezes")).contains(freeze, by, sandbox.clusterName(), DemoPerson.ON_CALL);

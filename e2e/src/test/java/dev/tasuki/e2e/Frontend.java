@@ -2,11 +2,11 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.ProgramOutput;
-import dev.tasuki.workflow.TaskQueues;
-import dev.tasuki.workflow.TasukiData;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.payload.TasukiData;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.enums.v1.CommandType;

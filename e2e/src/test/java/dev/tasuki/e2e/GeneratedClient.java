@@ -1,6 +1,6 @@
 package dev.tasuki.e2e;
 
-import dev.tasuki.installation.Installation;
+import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.ProgramOutput;

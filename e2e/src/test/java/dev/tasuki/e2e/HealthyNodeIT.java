@@ -2,8 +2,8 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A node that is well again, or gone, is not replaced, whatever people say by then. */
+/** A node that is healthy again, or gone, is not replaced, whatever users say by then. */
 @ExtendWith(SharedSandbox.class)
 @Timeout(600)
 final class HealthyNodeIT {
@@ -62,7 +62,7 @@ final class HealthyNodeIT {
   }
 
   @Test
-  void aResolvedAlertOfANodeThatIsStillIllChangesTheQuestion(Sandbox sandbox) {
+  void aResolvedAlertOfANodeThatIsStillUnhealthyChangesTheQuestion(Sandbox sandbox) {
     Recovery recovery = Recovery.ofSomeNode(sandbox);
     String run = recovery.alert();
     int before = recovery.awaitQuestion(run).questions().getFirst().revision();

@@ -1,9 +1,9 @@
 package dev.tasuki.e2e;
 
-import dev.tasuki.json.Json;
+import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.signature.HistoryKey;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

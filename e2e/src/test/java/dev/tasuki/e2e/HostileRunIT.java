@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.e2e.browser.Chromium;
-import dev.tasuki.json.Json;
-import dev.tasuki.run.RunState;
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.kubernetes.Manifests;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.values.json.Json;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What others have written into objects of a real cluster reaches people by Slack, the command line
+ * What others have written into objects of a real cluster reaches users by Slack, the command line
  * and, under the profile {@code browser}, Temporal's Web UI: as text, and nothing more.
  */
 @Timeout(600)
@@ -88,7 +88,7 @@ final class HostileRunIT {
               Await.until(
                   PATIENCE,
                   () -> plain(care).anyMatch(text -> text.contains("<script>alert(1)</script>"))))
-          .as("Slack shows it: %s", care.sandbox().slack().standIn().messages())
+          .as("Slack shows it: %s", care.sandbox().slack().fake().messages())
           .isTrue();
       assertThat(formatted(care))
           .noneMatch(text -> text.contains("<!channel>") || text.contains("<script>"))
@@ -118,7 +118,7 @@ final class HostileRunIT {
   }
 
   private static Stream<String> texts(OwnRunbook own, String type) {
-    return own.sandbox().slack().standIn().messages().stream()
+    return own.sandbox().slack().fake().messages().stream()
         .flatMap(message -> texts(Json.mapper().valueToTree(message), type));
   }
 

@@ -2,7 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.installation.Ports;
+import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.sandbox.process.ProgramOutput;

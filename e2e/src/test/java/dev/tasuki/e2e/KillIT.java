@@ -3,8 +3,8 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +16,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * SIGKILL at every moment that matters, on a real Temporal server with its file database. Each
- * moment has a run of its own, held there by a stand-in; all of them share one kill, so that a
- * round costs the time of one.
+ * moment has a run of its own, held there by a fake; all of them share one kill, so that a round
+ * costs the time of one.
  */
 @ExtendWith(SharedSandbox.class)
 @Timeout(600)

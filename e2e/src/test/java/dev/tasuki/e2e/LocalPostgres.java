@@ -1,6 +1,6 @@
 package dev.tasuki.e2e;
 
-import dev.tasuki.installation.Ports;
+import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.PostgresServer;
 import dev.tasuki.sandbox.tools.ToolsCache;

@@ -3,13 +3,13 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.api.LockSummary;
-import dev.tasuki.api.TakeRequest;
-import dev.tasuki.json.Json;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.LockSummary;
+import dev.tasuki.protocol.api.TakeRequest;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Locks as people see and take them, on real parts. */
+/** Locks as users see and take them, on real parts. */
 @ExtendWith(SharedSandbox.class)
 @Timeout(600)
 final class LocksIT {

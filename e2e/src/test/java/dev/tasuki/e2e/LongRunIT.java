@@ -2,11 +2,11 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.run.RunState;
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.workflow.RunTags;
+import dev.tasuki.workflows.run.RunTags;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.client.WorkflowExecutionMetadata;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a server to which every history is long: to people, its executions are one run. */
+/** On a server to which every history is long: to users, its executions are one run. */
 @Timeout(600)
 @OnlyInKillMatrix
 final class LongRunIT {

@@ -3,11 +3,11 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.api.StartRequest;
-import dev.tasuki.json.Json;
+import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.values.json.Json;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.AwsShape;
-import dev.tasuki.json.Json;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.AwsRequest;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +74,7 @@ final class ManyAccountsIT {
     Files.writeString(runbooks.resolve("many-clients.yaml"), manyClients());
     StringBuilder accounts = new StringBuilder("\naccounts:\n");
     for (String name : ACCOUNTS) {
-      // The stand-in takes a key id of twelve digits for the account.
+      // The fake takes a key id of twelve digits for the account.
       Path key = Files.writeString(Files.createTempFile(folder, name, ""), id(name));
       accounts.append(
           "  %s: %s\n"
@@ -148,7 +148,10 @@ final class ManyAccountsIT {
     assertThat(sandbox.aws().requests())
         .extracting(AwsRequest::account)
         .doesNotContain(id(FORBIDDEN));
-    assertThat(Json.write(view)).contains("(a11, eu-west-1)", "AccessDenied", "may not diagnose");
+    assertThat(Json.write(view))
+        .as("whichever region of a11 is first too late")
+        .containsAnyOf(REGIONS.stream().map("(a11, %s)"::formatted).toArray(String[]::new))
+        .contains("AccessDenied", "may not diagnose");
   }
 
   @Test

@@ -46,7 +46,7 @@ final class MonitoringIT {
   @Test
   void whatRulesAndDashboardsNameIsPrintedAndTellsWhatWaitsForWhom() throws Exception {
     try (Sandbox sandbox = sandbox()) {
-      sandbox.slack().standIn().throttle("chat.postMessage", Integer.MAX_VALUE, 1);
+      sandbox.slack().fake().throttle("chat.postMessage", Integer.MAX_VALUE, 1);
       Recovery recovery = Recovery.ofSomeNode(sandbox);
       var _ = recovery.awaitQuestion(recovery.alert());
       beginNeverGood(sandbox);
@@ -64,7 +64,7 @@ final class MonitoringIT {
               "tasuki_holds{group=\"@sre-oncall\",runbook=\"never-good\"} 1.0\n",
               "tasuki_locks 1.0\n");
 
-      sandbox.slack().standIn().throttle("chat.postMessage", 0, 0);
+      sandbox.slack().fake().throttle("chat.postMessage", 0, 0);
       assertThat(Await.until(PATIENCE, () -> !metrics(sandbox).contains("tasuki_untold_runs{")))
           .as("people are told again once Slack is back")
           .isTrue();

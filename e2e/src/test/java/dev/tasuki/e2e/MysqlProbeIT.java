@@ -3,9 +3,9 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.probe.SqlProbe;
-import dev.tasuki.configuration.ProbeSettings.DatabaseTls;
+import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.configuration.systems.ProbeSettings.DatabaseTls;
 import dev.tasuki.e2e.documents.ShownConfiguration;
-import dev.tasuki.installation.Ports;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The hand of {@code sql.probe} on a real MariaDB, whose users may do everything. */
+/** The handler of {@code sql.probe} on a real MariaDB, whose users may do everything. */
 @OnlyInKillMatrix
 final class MysqlProbeIT {
   private static final String PASSWORD = "pass:word-of-mariadb";

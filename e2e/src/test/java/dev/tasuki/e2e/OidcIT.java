@@ -13,8 +13,8 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Person;
-import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.identity.Identities;
 import dev.tasuki.starter.identity.OidcLogins;
 import java.io.IOException;
@@ -53,7 +53,7 @@ final class OidcIT {
             modes: []
       """;
 
-  @AutoClose private final PlayedIssuer issuer = new PlayedIssuer();
+  @AutoClose private final FakeIssuer issuer = new FakeIssuer();
   private final Path file;
 
   OidcIT(@TempDir Path folder) {
@@ -140,7 +140,7 @@ final class OidcIT {
             List.of(
                 symmetric.serialize(),
                 new PlainJWT(hanako().build()).serialize(),
-                PlayedIssuer.token(hanako(), PlayedIssuer.newKey("first")),
+                FakeIssuer.token(hanako(), FakeIssuer.newKey("first")),
                 "ey.x.y",
                 head + ".bnVsbA.eA",
                 head + ".e30.eA",
@@ -153,7 +153,7 @@ final class OidcIT {
   @Test
   void unknownKeysDoNotFloodTheProviderAndItsAbsenceIsSaid() throws IOException {
     Starter starter = starter(NOW, SETTINGS);
-    String unknown = PlayedIssuer.token(hanako(), PlayedIssuer.newKey("unknown"));
+    String unknown = FakeIssuer.token(hanako(), FakeIssuer.newKey("unknown"));
     for (int i = 0; i < 1_000; i++) {
       assertThat(starter.who(unknown)).isNotEqualTo("hanako");
     }

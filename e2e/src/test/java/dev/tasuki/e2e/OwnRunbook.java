@@ -2,15 +2,15 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.json.Json;
-import dev.tasuki.library.Library;
-import dev.tasuki.message.ResourceText;
+import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.runbook.library.Library;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.SandboxPorts;
 import dev.tasuki.sandbox.controlplane.RealCluster;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,21 +2,21 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.SwitchRequest;
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.journal.Journal;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalledSwitches;
-import dev.tasuki.json.Json;
-import dev.tasuki.run.RunState;
+import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Moment;
-import dev.tasuki.switchboard.Pause;
-import dev.tasuki.switches.SwitchesWorkflow;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What a pause promises, counted at stand-ins that survive. */
+/** What a pause promises, counted at fakes that survive. */
 @ExtendWith(SharedSandbox.class)
 @Timeout(600)
 final class PauseIT {

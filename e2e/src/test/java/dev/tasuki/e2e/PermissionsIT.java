@@ -2,12 +2,12 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.library.Library;
+import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.controlplane.RealCluster;
@@ -60,7 +60,7 @@ final class PermissionsIT {
                 .orElseThrow()
                 .calls()
                 .stream()
-                // The trouble node-karpenter shows those of the other way.
+                // The scenario node-karpenter shows those of the other way.
                 .filter(call -> !call.permissions().toString().contains("karpenter.sh"))
                 .toList());
   }

@@ -2,20 +2,20 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.activities.aws.sdk.SdkCalls;
+import dev.tasuki.activities.outbound.AddressGuard;
+import dev.tasuki.activities.probe.ProbeHosts;
+import dev.tasuki.activities.probe.ProbeSecrets;
+import dev.tasuki.activities.probe.SqlProbeHandler;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.attempt.Lineage;
 import dev.tasuki.attempt.RunReference;
-import dev.tasuki.aws.sdk.SdkCalls;
 import dev.tasuki.catalogue.probe.SqlProbe;
-import dev.tasuki.configuration.ProbeSettings;
-import dev.tasuki.configuration.ProbeSettings.AllowedHosts;
-import dev.tasuki.configuration.ProbeSettings.DatabaseTls;
-import dev.tasuki.configuration.Secrets;
-import dev.tasuki.outbound.AddressGuard;
-import dev.tasuki.probe.ProbeHosts;
-import dev.tasuki.probe.ProbeSecrets;
-import dev.tasuki.probe.SqlProbeHand;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.configuration.systems.ProbeSettings;
+import dev.tasuki.configuration.systems.ProbeSettings.AllowedHosts;
+import dev.tasuki.configuration.systems.ProbeSettings.DatabaseTls;
+import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import java.net.InetAddress;
@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The hand of {@code sql.probe} on a database of this machine, with what a test may vary. */
+/** The handler of {@code sql.probe} on a database of this machine, with what a test may vary. */
 final class ProbedDatabase {
   static final Duration AMPLE = Duration.ofSeconds(15);
 
@@ -93,7 +93,7 @@ final class ProbedDatabase {
             new Lineage(Optional.empty(), Instant.EPOCH),
             List.of());
     SqlProbe.Output output =
-        new SqlProbeHand(
+        new SqlProbeHandler(
                 new ProbeHosts(
                     new ProbeSettings(List.of(allowed), new TreeMap<>()),
                     new AddressGuard(true, _ -> List.of(InetAddress.getLoopbackAddress()))),

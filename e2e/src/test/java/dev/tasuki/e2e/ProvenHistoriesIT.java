@@ -5,21 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
-import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.attempt.ActivityNames;
-import dev.tasuki.json.Json;
-import dev.tasuki.lock.LockWorkflow;
-import dev.tasuki.record.Verdict;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ProgramOutput;
-import dev.tasuki.workflow.RunOperations;
-import dev.tasuki.workflow.TasukiData;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.lock.LockWorkflow;
+import dev.tasuki.workflows.payload.TasukiData;
+import dev.tasuki.workflows.run.RunOperations;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.api.common.v1.Payloads;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -249,7 +249,7 @@ final class ProvenHistoriesIT {
   }
 
   @Test
-  void whoPlaysTheInterpreterCanCallNeitherHandsNorTheEngine() {
+  void whoPlaysTheInterpreterCanCallNeitherHandlersNorTheEngine() {
     awaitEvents(interpreted, 4, "type: \"TSK339\"");
     awaitEvents(interpreted, 5, "EVENT_TYPE_ACTIVITY_TASK_FAILED");
     assertThat(files.journalled(interpreted)).containsOnlyOnce("intent first");

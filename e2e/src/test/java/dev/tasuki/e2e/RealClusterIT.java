@@ -8,11 +8,11 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.controlplane.Fault;
 import dev.tasuki.sandbox.controlplane.RealCluster;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
 import dev.tasuki.sandbox.kubernetes.Manifests;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Moment;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +67,7 @@ final class RealClusterIT {
             cluster.spoil(RealClusterIT::listsPods, 1, status(410, "Expired", false)));
 
     // Two of the faults let an eviction arrive, so the node needs two pods.
-    Recovery recovery = Recovery.of(sandbox, sandbox.makeNodeIll());
+    Recovery recovery = Recovery.of(sandbox, sandbox.makeNodeUnhealthy());
     assertThat(recovery.pods()).hasSizeGreaterThan(1);
     String run = recovery.begin();
 

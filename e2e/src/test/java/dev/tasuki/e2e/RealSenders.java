@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.installation.Ports;
-import dev.tasuki.json.Json;
+import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.standin.LoopbackHttp;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -3,24 +3,24 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.api.CommandRequest;
-import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.api.RunPage;
-import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Verdict;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.CommandRequest;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Effect;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Effect;
-import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One ill node, and the run that replaces it.
+ * One unhealthy node, and the run that replaces it.
  *
  * @param instance behind the node
  * @param pods UIDs of the pods that a drain evicts
@@ -45,8 +45,8 @@ public record Recovery(
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 
   /**
-   * A node that is well and has pods to evict, if possible only such as the budget keeps; it is
-   * made ill.
+   * A node that is healthy and has pods to evict, if possible only such as the budget keeps; it is
+   * made unhealthy.
    */
   public static Recovery ofSomeNode(Sandbox sandbox) {
     JsonNode object =
@@ -66,7 +66,7 @@ public record Recovery(
     return new Recovery(sandbox, "", "", List.of(), Instant.now());
   }
 
-  /** The node of this name, which is made ill. */
+  /** The node of this name, which is made unhealthy. */
   static Recovery of(Sandbox sandbox, String name) {
     return of(sandbox, sandbox.kubernetes().node(name).orElseThrow());
   }
@@ -174,7 +174,7 @@ public record Recovery(
   }
 
   /**
-   * Asked until there is an answer: a busy worker may replay a run for longer than a look waits.
+   * Asked until there is an answer: a busy worker may replay a run for longer than one poll waits.
    */
   RunPage page(String run) {
     AtomicReference<Optional<RunPage>> seen = new AtomicReference<>(Optional.empty());
@@ -291,7 +291,7 @@ public record Recovery(
             moment);
   }
 
-  /** What the stand-ins saw of this node: cordoned, drained and replaced, each once. */
+  /** What the fakes saw of this node: cordoned, drained and replaced, each once. */
   public void assertReplacedOnce(RunView end) {
     assertThat(end.state()).as("%s: %s", end.id(), end).isEqualTo(RunState.DONE);
     assertThat(cordons()).as("cordons of %s", node).isEqualTo(1);
@@ -299,7 +299,7 @@ public record Recovery(
     assertThat(terminations()).as("terminations of %s", instance).isEqualTo(1);
   }
 
-  /** What the stand-ins saw of this node: nothing. */
+  /** What the fakes saw of this node: nothing. */
   public void assertUntouched() {
     assertThat(cordons()).isZero();
     assertThat(evictions()).isEmpty();

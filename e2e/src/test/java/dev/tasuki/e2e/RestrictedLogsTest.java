@@ -9,7 +9,7 @@ import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
-import dev.tasuki.incident.RestrictedIds;
+import dev.tasuki.incidents.model.RestrictedIds;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,15 +2,15 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.json.Json;
-import dev.tasuki.record.Verdict;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.AwsRequest;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ final class RingIT {
   }
 
   private static String account(String name, String unit, String environment) throws IOException {
-    // The stand-in takes a key id of twelve digits for the account.
+    // The fake takes a key id of twelve digits for the account.
     String key = "file:" + Files.writeString(Files.createTempFile(folder, name, ""), id(name));
     Map<String, Object> account =
         Map.of(

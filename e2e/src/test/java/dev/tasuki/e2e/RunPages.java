@@ -3,7 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.browser.Page;
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -2,15 +2,15 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.json.Json;
-import dev.tasuki.record.Verdict;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What a run promises to the people and systems around it, on real parts. */
+/** What a run promises to the users and systems around it, on real parts. */
 @ExtendWith(SharedSandbox.class)
 @Timeout(600)
 final class RunsIT {
@@ -182,7 +182,7 @@ final class RunsIT {
             Await.until(
                 Duration.ofMinutes(1),
                 () ->
-                    sandbox.slack().standIn().messages().stream()
+                    sandbox.slack().fake().messages().stream()
                         .map(message -> Json.write(message.blocks()))
                         .anyMatch(text -> text.contains(run) && text.contains("waits for budget"))))
         .as("the run's message in Slack names the budget while the drain waits")

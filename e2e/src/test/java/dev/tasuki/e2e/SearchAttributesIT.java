@@ -2,11 +2,11 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.run.RunState;
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
-import dev.tasuki.workflow.RunAttributes;
-import dev.tasuki.workflow.RunTags;
+import dev.tasuki.workflows.run.RunAttributes;
+import dev.tasuki.workflows.run.RunTags;
 import io.temporal.api.enums.v1.IndexedValueType;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
 import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;

@@ -8,11 +8,11 @@ import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.chain.ReadAhead;
 import dev.tasuki.journal.store.JournalFolder;
-import dev.tasuki.json.Json;
-import dev.tasuki.payload.PayloadFolder;
-import dev.tasuki.payload.PayloadStore;
+import dev.tasuki.runs.payload.PayloadFolder;
+import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -37,11 +37,11 @@ public final class SecretSearch {
   /** Name → content of messages, payload store, logs and histories. */
   public static SortedMap<String, String> places(Sandbox sandbox) throws IOException {
     SortedMap<String, String> places = new TreeMap<>();
-    places.put("slack", Json.write(sandbox.slack().standIn().messages()));
+    places.put("slack", Json.write(sandbox.slack().fake().messages()));
     places.put(
         "told in slack",
         Json.write(
-            sandbox.slack().standIn().ephemeral(sandbox.person(DemoPerson.HANAKO).slackUser())));
+            sandbox.slack().fake().ephemeral(sandbox.person(DemoPerson.HANAKO).slackUser())));
     places.put("payload store", payloads(sandbox));
     places.putAll(journal(sandbox));
     sandbox.processes().forEach(p -> places.put("log " + p.log().getFileName(), text(p.log())));

@@ -3,13 +3,13 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.json.Json;
-import dev.tasuki.record.QuestionReference;
+import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.kubernetes.Manifests;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Signing;
+import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Every secret that the sandbox has is marked, and none is found anywhere that people look. */
+/** Every secret that the sandbox has is marked, and none is found anywhere that users look. */
 @ExtendWith(SharedSandbox.class)
 @Timeout(600)
 final class SecretsIT {
@@ -46,9 +46,9 @@ final class SecretsIT {
             .get("/api/v1/runs/" + run, new DemoPerson("x", "U0X", "planted-wrong"))
             .body();
     Optional<ChannelMessage> message =
-        sandbox.slack().standIn().messages().stream()
+        sandbox.slack().fake().messages().stream()
             .filter(m -> Json.write(m.blocks()).contains(run))
-            .filter(m -> Json.write(m.blocks()).contains(QuestionReference.APPROVE))
+            .filter(m -> Json.write(m.blocks()).contains(ApprovalReference.APPROVE))
             .findFirst();
     if (message.isPresent()) {
       click(sandbox, message.get().ts());
@@ -81,11 +81,11 @@ final class SecretsIT {
   private static void click(Sandbox sandbox, String ts) throws InterruptedException {
     sandbox
         .slack()
-        .standIn()
+        .fake()
         .clickAs(
             sandbox.person(DemoPerson.HANAKO).slackUser(),
             ts,
-            QuestionReference.APPROVE,
+            ApprovalReference.APPROVE,
             Signing.WRONG_SECRET);
   }
 

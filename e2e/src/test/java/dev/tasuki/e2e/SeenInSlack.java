@@ -1,19 +1,19 @@
 package dev.tasuki.e2e;
 
-import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
+import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.Gestures;
-import dev.tasuki.sandbox.slack.SlackStandIn;
+import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The Slack of a sandbox, as its people see it. */
+/** The Slack of a sandbox, as its users see it. */
 record SeenInSlack(Sandbox sandbox) {
-  SlackStandIn slack() {
-    return sandbox.slack().standIn();
+  FakeSlack slack() {
+    return sandbox.slack().fake();
   }
 
   Gestures as(String person) {

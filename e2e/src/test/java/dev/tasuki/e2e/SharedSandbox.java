@@ -17,10 +17,10 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * One sandbox for all tests of this JVM: the real Temporal server, worker and starter as processes,
- * and stand-ins. Each test works on nodes of its own, so that they do not meet.
+ * and fakes. Each test works on nodes of its own, so that they do not meet.
  */
 final class SharedSandbox implements ParameterResolver, AfterEachCallback {
-  /** A fifth of them may be ill at once before a run refuses. */
+  /** A fifth of them may be unhealthy at once before a run refuses. */
   static final int NODES = 60;
 
   /** The tests' alerts are all of one target, and none of them is a storm or a loop. */
@@ -52,7 +52,7 @@ final class SharedSandbox implements ParameterResolver, AfterEachCallback {
         ExtensionContext.Namespace.create(SharedSandbox.class));
   }
 
-  /** Beyond a fifth of ill nodes every later run would refuse. */
+  /** Beyond a fifth of unhealthy nodes every later run would refuse. */
   @Override
   public void afterEach(ExtensionContext context) {
     Optional.ofNullable(store(context).get(Running.class, Running.class))
@@ -78,7 +78,7 @@ final class SharedSandbox implements ParameterResolver, AfterEachCallback {
       try {
         Files.writeString(sandbox.configuration(), NO_STORM, StandardOpenOption.APPEND);
         OwnRunbook.install("by-hand", sandbox.folder(), sandbox);
-        sandbox.slack().standIn().waitLonger();
+        sandbox.slack().fake().waitLonger();
         sandbox.startApplications();
         return sandbox;
       } catch (IOException | RuntimeException e) {

@@ -1,16 +1,16 @@
 package dev.tasuki.e2e;
 
-import dev.tasuki.json.Json;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.StepState;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.SandboxPorts;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,7 +41,7 @@ final class ShownRuns implements AutoCloseable {
                   _ -> {},
                   false,
                   0,
-                  SandboxOptions.Cluster.STAND_IN,
+                  SandboxOptions.Cluster.FAKE,
                   Locale.ENGLISH));
       withImpatientDrain(home, OwnRunbook.runbooksIn(folder, sandbox));
       sandbox.startApplications();

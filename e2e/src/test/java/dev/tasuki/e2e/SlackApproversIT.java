@@ -2,9 +2,9 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.record.QuestionReference;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -38,10 +38,10 @@ final class SlackApproversIT {
       Gestures hanako = seen.as(DemoPerson.HANAKO);
       String run = ManualStart.execute(sandbox, "mild-and-final", Map.of(), "a trial");
 
-      ChannelMessage mild = seen.message(run, QuestionReference.APPROVE);
+      ChannelMessage mild = seen.message(run, ApprovalReference.APPROVE);
       assertThat(mild.text()).contains("<!subteam^S0ONCALL>");
-      jiro.click(mild, QuestionReference.APPROVE);
-      ChannelMessage last = seen.message(run, QuestionReference.APPROVE_TYPED);
+      jiro.click(mild, ApprovalReference.APPROVE);
+      ChannelMessage last = seen.message(run, ApprovalReference.APPROVE_TYPED);
       type(jiro, last, "prod-a");
       jiro.awaitWindow("has to list you");
       type(hanako, last, "prod-b");
@@ -61,7 +61,7 @@ final class SlackApproversIT {
 
   private static void type(Gestures who, ChannelMessage question, String name)
       throws InterruptedException {
-    who.click(question, QuestionReference.APPROVE_TYPED);
+    who.click(question, ApprovalReference.APPROVE_TYPED);
     who.awaitWindow("Type the name");
     who.fill("text", name).submit();
   }

@@ -2,13 +2,13 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.record.QuestionReference;
+import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
-import dev.tasuki.sandbox.slack.SlackStandIn;
+import dev.tasuki.sandbox.slack.FakeSlack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class SlackLoadIT {
     try (Sandbox sandbox =
         Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
       SeenInSlack seen = new SeenInSlack(sandbox);
-      SlackStandIn slack = seen.slack();
+      FakeSlack slack = seen.slack();
       List<String> channels =
           IntStream.range(0, 10).mapToObj(i -> slack.addChannel("team-" + i)).toList();
       configure(sandbox, folder, channels);
@@ -84,7 +84,7 @@ final class SlackLoadIT {
                           .allMatch(
                               message ->
                                   message.thread().isPresent()
-                                      ? !message.toString().contains(QuestionReference.APPROVE)
+                                      ? !message.toString().contains(ApprovalReference.APPROVE)
                                       : message.text().contains("Result:"))))
           .isTrue();
       long settled = seconds(began);
@@ -122,7 +122,9 @@ final class SlackLoadIT {
     return message.text().equals("Approved. Nothing else was done.");
   }
 
-  /** Milliseconds from the click until the step behind the question has posted its greeting. */
+  /**
+   * Milliseconds from the click until the step behind the approval request has posted its greeting.
+   */
   private static long click(SeenInSlack seen, String run, String channel)
       throws InterruptedException {
     List<ChannelMessage> before = seen.slack().messages(channel);
@@ -132,7 +134,7 @@ final class SlackLoadIT {
             .findFirst()
             .orElseThrow();
     long clicked = System.nanoTime();
-    seen.as(DemoPerson.HANAKO).click(question, QuestionReference.APPROVE);
+    seen.as(DemoPerson.HANAKO).click(question, ApprovalReference.APPROVE);
     long version = 0;
     while (seen.slack().messages(channel).size() == before.size()) {
       assertThat(millis(clicked)).as("the step follows at all").isLessThan(PATIENCE.toMillis());
@@ -158,7 +160,7 @@ final class SlackLoadIT {
             "\nslack:\n  app-token: file:"
                 + Files.writeString(
                     Files.createTempFile(folder, "app-token", ""),
-                    sandbox.slack().standIn().appToken())
+                    sandbox.slack().fake().appToken())
                 + "\n  channels:\n");
     for (int i = 0; i < channels.size(); i++) {
       Files.writeString(

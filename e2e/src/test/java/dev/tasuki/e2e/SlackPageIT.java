@@ -2,17 +2,17 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.blockkit.StartOffer;
 import dev.tasuki.e2e.browser.Chromium;
 import dev.tasuki.e2e.browser.Page;
-import dev.tasuki.json.Json;
-import dev.tasuki.record.QuestionReference;
-import dev.tasuki.run.RunState;
-import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.SandboxPorts;
+import dev.tasuki.slack.blockkit.StartOffer;
+import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.values.json.Json;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.BiConsumer;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A recovery on the page of the Slack stand-in, in a real browser; {@code tools/pictures} keeps the
+ * A recovery on the page of the Slack fake, in a real browser; {@code tools/pictures} keeps the
  * pictures.
  */
 @Timeout(600)
@@ -47,7 +47,7 @@ final class SlackPageIT {
                     _ -> {},
                     false,
                     0,
-                    SandboxOptions.Cluster.STAND_IN,
+                    SandboxOptions.Cluster.FAKE,
                     Locale.of(language)));
         Chromium browser =
             Chromium.start(
@@ -70,7 +70,7 @@ final class SlackPageIT {
       element(page, "article");
       type(page, "#locale", language.equals("ja") ? "ja-JP" : "en-US");
       seen.message(run, "◔");
-      element(page, button(QuestionReference.APPROVE));
+      element(page, button(ApprovalReference.APPROVE));
       picture.accept("question", "article:has(.danger)");
 
       click(page, "#command button");
@@ -96,7 +96,7 @@ final class SlackPageIT {
           .play(
               "faults: [{ operation: 'autoscaling:TerminateInstanceInAutoScalingGroup', fault: denied, times: 1 }]");
       page.evaluate("window.confirm = () => true");
-      click(page, button(QuestionReference.APPROVE));
+      click(page, button(ApprovalReference.APPROVE));
       element(page, button(RunButtons.way("retry")));
       seen.as(DemoPerson.HANAKO).awaitTold("");
       seen.slack().cancel(sandbox.person(DemoPerson.HANAKO).slackUser());

@@ -2,16 +2,16 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.record.QuestionReference;
-import dev.tasuki.run.ChatNotes;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.view.ChatNotes;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Gestures;
+import dev.tasuki.slack.run.RunButtons;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Whole runs on real parts, by people who never leave Slack. */
+/** Whole runs on real parts, by users who never leave Slack. */
 @ExtendWith(SharedSandbox.class)
 @Timeout(600)
 final class SlackRunsIT {
@@ -43,7 +43,7 @@ final class SlackRunsIT {
     taro.awaitWindow("This is production");
     taro.fill("name", "prod-a").submit();
     String started = taro.awaitTold("Started").text().split("`", -1)[1];
-    seen.message(started, QuestionReference.APPROVE);
+    seen.message(started, ApprovalReference.APPROVE);
     hanako.command("");
     assertThat(hanako.awaitWindow("Waiting for you").json().toString())
         .containsPattern("Approve\\? [^\"]*" + recovery.node());
@@ -52,7 +52,7 @@ final class SlackRunsIT {
         .contains(started)
         .doesNotContain(recovery.node());
     hanako.clickInWindow(RunButtons.DETAILS, started);
-    hanako.awaitWindow(QuestionReference.APPROVE);
+    hanako.awaitWindow(ApprovalReference.APPROVE);
     hanako.command("deny " + started + " let the alert do it");
     hanako.awaitWindow("let the alert do it");
     hanako.submit();
@@ -61,10 +61,10 @@ final class SlackRunsIT {
 
     sandbox.blockEvictions();
     String run = recovery.alert();
-    ChannelMessage question = seen.message(run, QuestionReference.APPROVE);
+    ChannelMessage question = seen.message(run, ApprovalReference.APPROVE);
     // A click is acknowledged before it is carried out, so these two overlap.
-    taro.click(question, QuestionReference.APPROVE);
-    hanako.click(question, QuestionReference.APPROVE);
+    taro.click(question, ApprovalReference.APPROVE);
+    hanako.click(question, ApprovalReference.APPROVE);
     List<RunView.Answered> answers =
         recovery.await(run, "changes", view -> !view.changes().isEmpty()).answers();
     assertThat(answers).hasSize(1);

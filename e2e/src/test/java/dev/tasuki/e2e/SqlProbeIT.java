@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.catalogue.probe.SqlProbe;
-import dev.tasuki.configuration.ProbeSettings.DatabaseTls;
+import dev.tasuki.configuration.systems.ProbeSettings.DatabaseTls;
 import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.sandbox.process.Await;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The hand of {@code sql.probe} on a real PostgreSQL. */
+/** The handler of {@code sql.probe} on a real PostgreSQL. */
 final class SqlProbeIT {
   @AutoClose private static LocalPostgres postgres;
 

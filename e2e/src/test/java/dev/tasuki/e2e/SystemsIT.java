@@ -3,20 +3,20 @@ package dev.tasuki.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.json.Json;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Content;
+import dev.tasuki.sandbox.fake.Effect;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Content;
-import dev.tasuki.sandbox.standin.Effect;
-import dev.tasuki.sandbox.standin.LoopbackHttp;
-import dev.tasuki.sandbox.standin.Moment;
-import dev.tasuki.sandbox.systems.SystemsStandIn;
+import dev.tasuki.sandbox.systems.FakeSystems;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ final class SystemsIT {
         Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
       Files.writeString(
           OwnRunbook.install("roll-back", folder, sandbox).resolve("measure.yaml"), UNCONFIGURED);
-      SystemsStandIn systems = sandbox.systems();
+      FakeSystems systems = sandbox.systems();
       systems.inject(
           (request, usual) ->
               Optional.of(
@@ -114,7 +114,7 @@ final class SystemsIT {
   }
 
   private static String kept(Sandbox sandbox, String run) throws IOException {
-    StringBuilder all = new StringBuilder(Json.write(sandbox.slack().standIn().messages()));
+    StringBuilder all = new StringBuilder(Json.write(sandbox.slack().fake().messages()));
     for (ChildProcess process : sandbox.processes()) {
       all.append(Files.readString(process.log(), StandardCharsets.ISO_8859_1));
     }

@@ -2,18 +2,18 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.incident.IncidentRun;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.json.Json;
+import dev.tasuki.incidents.model.IncidentRun;
+import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.record.Mode;
-import dev.tasuki.run.RunView;
-import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
-import dev.tasuki.sandbox.slack.SlackStandIn;
+import dev.tasuki.sandbox.slack.FakeSlack;
+import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,7 +121,7 @@ final class TriageDiagnosesIT {
     String diagnosis = run("node-replace", it -> !it.open()).id();
     assertThat(sandbox.api().run(diagnosis, hanako).view().parameters())
         .containsEntry("patience", "PT5S");
-    SlackStandIn slack = sandbox.slack().standIn();
+    FakeSlack slack = sandbox.slack().fake();
     ChannelMessage offer =
         await(
             () ->

@@ -4,19 +4,19 @@ import static dev.tasuki.e2e.UnattendedSandbox.DEPLOYER;
 import static dev.tasuki.e2e.UnattendedSandbox.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.ReadinessReport;
-import dev.tasuki.api.RunStateChange;
-import dev.tasuki.api.ScheduleRequest;
-import dev.tasuki.api.ScheduleSummary.State;
-import dev.tasuki.api.StartAnswer;
-import dev.tasuki.json.Json;
+import dev.tasuki.protocol.api.ReadinessReport;
+import dev.tasuki.protocol.api.RunStateChange;
+import dev.tasuki.protocol.api.ScheduleRequest;
+import dev.tasuki.protocol.api.ScheduleSummary.State;
+import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.trigger.CronFields;
+import dev.tasuki.runbook.trigger.ScheduleTimes;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.kubernetes.KubernetesStandIn;
-import dev.tasuki.trigger.CronFields;
-import dev.tasuki.trigger.ScheduleTimes;
+import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
+import dev.tasuki.values.json.Json;
 import io.temporal.client.schedules.Schedule;
 import io.temporal.client.schedules.ScheduleActionStartWorkflow;
 import io.temporal.client.schedules.ScheduleClient;
@@ -132,7 +132,7 @@ final class UnattendedIT {
   @Test
   @Order(3)
   void theMorningMessageNamesARightAGroupAndAQuota() {
-    ((KubernetesStandIn) sandbox.kubernetes()).forbid("patch nodes");
+    ((FakeKubernetes) sandbox.kubernetes()).forbid("patch nodes");
     sandbox
         .aws()
         .play(

@@ -4,27 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.hash.Hashing;
 import com.google.protobuf.util.Timestamps;
-import dev.tasuki.api.RunPage;
-import dev.tasuki.api.RunStateChange;
-import dev.tasuki.api.RunSummary;
-import dev.tasuki.api.ScheduleSummary;
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.history.HistoryProtection;
-import dev.tasuki.json.Json;
-import dev.tasuki.library.Bundle;
-import dev.tasuki.library.BundleFile;
-import dev.tasuki.run.RunView;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.api.RunStateChange;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.api.ScheduleSummary;
+import dev.tasuki.runbook.library.Bundle;
+import dev.tasuki.runbook.library.BundleFile;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.fake.Content;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.standin.Content;
-import dev.tasuki.sandbox.standin.LoopbackHttp;
-import dev.tasuki.signature.SigningKeys;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.history.HistoryProtection;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.api.workflowservice.v1.ListScheduleMatchingTimesRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
@@ -66,7 +66,7 @@ final class UnattendedSandbox implements AutoCloseable {
   static final DemoPerson DEPLOYER = new DemoPerson("api:deployer", "", "the-deployers-token");
   static final String SECRET = "the-secret-of-call-backs";
 
-  final PlayedIssuer issuer = new PlayedIssuer();
+  final FakeIssuer issuer = new FakeIssuer();
   final List<LoopbackHttp.Request> taken = new CopyOnWriteArrayList<>();
   final List<LoopbackHttp.Request> turnedAway = new CopyOnWriteArrayList<>();
   final AtomicBoolean receiving = new AtomicBoolean(true);
@@ -258,7 +258,7 @@ final class UnattendedSandbox implements AutoCloseable {
   }
 
   List<String> said(String beginning) {
-    return sandbox.slack().standIn().messages().stream()
+    return sandbox.slack().fake().messages().stream()
         .filter(one -> one.text().contains(beginning))
         .map(one -> Json.write(one.blocks()))
         .toList();

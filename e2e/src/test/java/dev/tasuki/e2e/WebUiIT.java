@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.ShownRuns.Shown;
 import dev.tasuki.e2e.browser.Chromium;
-import dev.tasuki.run.RunState;
+import dev.tasuki.runs.view.RunState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * What a person sees of a run in Temporal's Web UI, in a real browser. {@code mvn verify -Pbrowser}
- * plays it; {@code tools/pictures} also keeps the pictures.
+ * runs it; {@code tools/pictures} also keeps the pictures.
  */
 @Timeout(600)
 @EnabledIfSystemProperty(

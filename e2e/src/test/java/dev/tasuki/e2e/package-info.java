@@ -1,6 +1,6 @@
 /**
- * Tests over everything: the arrows of the house, and the whole path on real parts while processes
- * are killed.
+ * Tests over everything: the dependencies between modules, and the whole path on real parts while
+ * processes are killed.
  */
 @NullMarked
 package dev.tasuki.e2e;

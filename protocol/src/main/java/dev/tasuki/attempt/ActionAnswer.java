@@ -1,6 +1,8 @@
 package dev.tasuki.attempt;
 
-import dev.tasuki.json.LeavesOutEmpty;
+import dev.tasuki.protocol.activity.Keeping;
+import dev.tasuki.protocol.activity.NextAnswer;
+import dev.tasuki.values.json.LeavesOutEmpty;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +13,7 @@ import java.util.TreeMap;
  * What an attempt that came to its end reports.
  *
  * @param output the contract's output record as JSON; where {@code kept}, what the runbook keeps of
- *     it as {@link dev.tasuki.type.Kept} writes it
+ *     it as {@link dev.tasuki.values.type.Kept} writes it
  * @param changed false if everything was as asked for already; such a step is not undone
  * @param kept whether the answer was reduced by its {@link Keeping}
  * @param flaw why the answer could not be reduced, where it could not; then there is no output

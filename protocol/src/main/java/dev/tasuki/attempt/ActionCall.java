@@ -1,12 +1,17 @@
 package dev.tasuki.attempt;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.json.Json;
-import dev.tasuki.json.LeavesOutEmpty;
-import dev.tasuki.record.CommandRecord;
+import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.protocol.activity.Keeping;
+import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.protocol.activity.NextRead;
+import dev.tasuki.protocol.approval.GateProof;
 import dev.tasuki.record.Mode;
-import dev.tasuki.record.Signed;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.json.LeavesOutEmpty;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -15,14 +20,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One attempt of one step, as the hand gets it. The start is not in it: a hand that acts reads what
- * the starter signed where the run began, since nobody but the server writes that.
+ * One attempt of one step, as the handler gets it. The start is not in it: a handler that acts
+ * reads what the starter signed where the run began, since nobody but the server writes that.
  *
  * @param input resolved: every template rendered, absent optionals left out, presets not filled in
  * @param step path of the step
  * @param group of attempts, from 1; rises only when a person orders a repeat after a definite
- *     outcome, or the input changes; {@link #ANY_GROUP} of a look for what a run that was set back
- *     did
+ *     outcome, or the input changes; {@link #ANY_GROUP} of a preview for what a run that was set
+ *     back did
  * @param attempt within the group, from 1
  * @param approvedFacts what the approval of this step rests on; absent where no gate covers it
  * @param hint what the last attempt's heartbeat said; never proof
@@ -31,10 +36,10 @@ import java.util.TreeMap;
  * @param cleared resets of the run that a probe or a person has looked after for this step; see
  *     {@link FailureDetails#reset}
  * @param keeping what is wanted of the answer; absent where the whole of it is
- * @param changes orders of people by which inputs of this step differ from what the runbook says,
- *     the latest last
+ * @param changes orders of responders by which inputs of this step differ from what the runbook
+ *     says, the latest last
  * @param pass by which an approver of a freeze lets the step pass
- * @param turnedAway how many calls of the step a hand has refused without that counting as an
+ * @param turnedAway how many calls of the step a handler has refused without that counting as an
  *     attempt; absent for none
  * @param next reads that the worker may do after this one, in their order
  * @param alertResolved when the sender of the run's alert said that it is resolved
@@ -131,7 +136,7 @@ public record ActionCall(
     return with(wanted, changes, pass, turnedAway, next);
   }
 
-  /** The same with inputs that people have changed. */
+  /** The same with inputs that responders have changed. */
   public ActionCall changedBy(List<Signed<CommandRecord>> orders) {
     return with(keeping, orders, pass, turnedAway, next);
   }

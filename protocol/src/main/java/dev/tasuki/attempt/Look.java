@@ -1,8 +1,8 @@
 package dev.tasuki.attempt;
 
 import dev.tasuki.catalogue.Fidelity;
-import dev.tasuki.message.Beside;
-import dev.tasuki.message.Text;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param facts the approval facts that the contract names: target identities (UID, instance id) and
  *     whatever would make a person decide otherwise; never resource versions, times, or what the
  *     run itself changed
- * @param effects lines for people, at most 20, such as {@code evicts 7 pods, 2 of them of shop/api}
+ * @param effects lines for users, at most 20, such as {@code evicts 7 pods, 2 of them of shop/api}
  * @param fidelity how much was proved
  */
 public record Look(

@@ -1,9 +1,4 @@
-/**
- * What the interpreter and the hands say to each other: calls, answers, looks and probes, as they
- * stand in the history.
- *
- * <p>Enter by {@link dev.tasuki.attempt.ActionCall}. Both sides know this room and not each other.
- */
+/** What an action handler is given and answers. They keep their released names for own actions. */
 @NullMarked
 package dev.tasuki.attempt;
 

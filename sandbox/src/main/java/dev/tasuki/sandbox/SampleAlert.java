@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,22 +1,22 @@
 package dev.tasuki.sandbox;
 
-import dev.tasuki.installation.Installation;
-import dev.tasuki.message.Messages;
+import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.runbook.testing.RunbookTestAlert;
 import dev.tasuki.sandbox.alert.SourcePost;
-import dev.tasuki.sandbox.aws.AwsStandIn;
+import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.controlplane.RealCluster;
+import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
-import dev.tasuki.sandbox.kubernetes.KubernetesStandIn;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.MotoServer;
 import dev.tasuki.sandbox.process.TemporalServer;
-import dev.tasuki.sandbox.systems.SystemsStandIn;
+import dev.tasuki.sandbox.systems.FakeSystems;
 import dev.tasuki.sandbox.tools.Tools;
 import dev.tasuki.sandbox.tools.ToolsCache;
-import dev.tasuki.trial.TrialAlert;
+import dev.tasuki.values.message.Messages;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -36,7 +36,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The whole system on this machine: Temporal, worker and starter as processes, stand-ins for AWS,
+ * The whole system on this machine: Temporal, worker and starter as processes, fakes for AWS,
  * Kubernetes and Slack. Several may run at once, with folders of their own. Closing ends
  * everything. Not thread-safe.
  */
@@ -56,8 +56,8 @@ public final class Sandbox implements AutoCloseable {
   private final Deque<AutoCloseable> parts = new ConcurrentLinkedDeque<>();
   private final KubernetesCluster kubernetes;
   private final SandboxSlack slack;
-  private final AwsStandIn aws;
-  private final SystemsStandIn systems;
+  private final FakeAws aws;
+  private final FakeSystems systems;
   private final SandboxCluster cluster;
   private ChildProcess temporal;
   private final ChildProcess moto;
@@ -82,12 +82,12 @@ public final class Sandbox implements AutoCloseable {
                           tools.python(), options.ports().moto(), folder.log("moto"))));
       this.kubernetes = part(startCluster());
       this.slack = part(SandboxSlack.start(options.ports().slack(), starterUrl(), people));
-      this.systems = part(new SystemsStandIn());
+      this.systems = part(new FakeSystems());
       this.temporal = Await.result(server);
       this.moto = Await.result(amazon);
       URI motoUrl = URI.create("http://127.0.0.1:" + options.ports().moto());
       WireModels models = WireModels.of(tools);
-      this.aws = part(AwsStandIn.start(options.ports().aws(), models, motoUrl, StateFolder.REGION));
+      this.aws = part(FakeAws.start(options.ports().aws(), models, motoUrl, StateFolder.REGION));
       aws.play(SandboxContacts.SCENARIO);
       tell("progress.cluster", options.nodes());
       this.cluster = part(SandboxCluster.start(aws, kubernetes, options.nodes()));
@@ -169,7 +169,7 @@ public final class Sandbox implements AutoCloseable {
     return kubernetes;
   }
 
-  public AwsStandIn aws() {
+  public FakeAws aws() {
     return aws;
   }
 
@@ -177,7 +177,7 @@ public final class Sandbox implements AutoCloseable {
     return slack;
   }
 
-  public SystemsStandIn systems() {
+  public FakeSystems systems() {
     return systems;
   }
 
@@ -216,7 +216,7 @@ public final class Sandbox implements AutoCloseable {
   }
 
   /** Sends an alert as its source would, and gives the ids of its runs. */
-  public List<String> send(TrialAlert alert) {
+  public List<String> send(RunbookTestAlert alert) {
     SourcePost post = SourcePost.of(alert, Instant.now(), StateFolder.REGION);
     systems.alerted(post.body());
     return api.insist(ALERT, () -> api.postAlert(post.integration(), alertToken, post.body()))
@@ -224,7 +224,7 @@ public final class Sandbox implements AutoCloseable {
   }
 
   /** Makes the node with the most budgeted pods NotReady, and says which one it is. */
-  public String makeNodeIll() {
+  public String makeNodeUnhealthy() {
     String node = cluster.busiestNode();
     kubernetes.nodeReady(node, false);
     return node;
@@ -266,14 +266,13 @@ public final class Sandbox implements AutoCloseable {
     Files.writeString(configuration(), edit.apply(Files.readString(configuration())));
   }
 
-  /** How a person reaches the cluster with kubectl; absent where it is a stand-in. */
-  public Optional<PeoplesKubectl> kubectl() {
+  /** How a person reaches the cluster with kubectl; absent where it is a fake. */
+  public Optional<UserKubectl> kubectl() {
     return kubernetes
         .forPeople(StateFolder.CLUSTER)
         .map(
             access ->
-                new PeoplesKubectl(
-                    access.kubectl(), folder.kubeconfigForPeople(access.kubeconfig())));
+                new UserKubectl(access.kubectl(), folder.kubeconfigForPeople(access.kubeconfig())));
   }
 
   /** Without a slash at the end. */
@@ -348,7 +347,7 @@ public final class Sandbox implements AutoCloseable {
   private KubernetesCluster startCluster() {
     int port = options.ports().kubernetes();
     return switch (options.cluster()) {
-      case STAND_IN -> KubernetesStandIn.start(port);
+      case FAKE -> FakeKubernetes.start(port);
       case REAL -> RealCluster.start(cache.fetchKubernetes(), folder.file("kubernetes"), port);
     };
   }

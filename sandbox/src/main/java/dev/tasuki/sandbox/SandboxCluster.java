@@ -1,8 +1,8 @@
 package dev.tasuki.sandbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.sandbox.aws.AwsStandIn;
 import dev.tasuki.sandbox.aws.ClusterController;
+import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
 import dev.tasuki.sandbox.kubernetes.Manifests;
 import dev.tasuki.sandbox.process.Await;
@@ -30,7 +30,7 @@ final class SandboxCluster implements AutoCloseable {
     this.web = nodes + 2;
   }
 
-  static SandboxCluster start(AwsStandIn aws, KubernetesCluster kubernetes, int nodes) {
+  static SandboxCluster start(FakeAws aws, KubernetesCluster kubernetes, int nodes) {
     aws.createGroup(GROUP, StateFolder.REGION + "a", nodes);
     ClusterController controller = ClusterController.start(aws, kubernetes, GROUP);
     SandboxCluster cluster = new SandboxCluster(kubernetes, controller, nodes);

@@ -37,8 +37,8 @@ public record SandboxOptions(
 
   /** What its cluster is. */
   public enum Cluster {
-    /** A stand-in in this process. */
-    STAND_IN,
+    /** A fake in this process. */
+    FAKE,
     /** A real control plane, whose programs are in the tools cache or are built into it. */
     REAL
   }
@@ -58,11 +58,11 @@ public record SandboxOptions(
         line -> {},
         true,
         0,
-        Cluster.STAND_IN,
+        Cluster.FAKE,
         Locale.ENGLISH);
   }
 
-  /** For people: the usual ports where they are free, and Temporal's Web UI. */
+  /** For users: the usual ports where they are free, and Temporal's Web UI. */
   public static SandboxOptions shown(
       Path home, Path folder, Consumer<String> progress, Locale language) {
     return new SandboxOptions(
@@ -74,7 +74,7 @@ public record SandboxOptions(
         progress,
         false,
         0,
-        Cluster.STAND_IN,
+        Cluster.FAKE,
         language);
   }
 

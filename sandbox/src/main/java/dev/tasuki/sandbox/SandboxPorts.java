@@ -1,6 +1,6 @@
 package dev.tasuki.sandbox;
 
-import dev.tasuki.installation.Ports;
+import dev.tasuki.configuration.installation.Ports;
 
 /** The ports of one sandbox; they stay the same when a part is killed and started again. */
 public record SandboxPorts(

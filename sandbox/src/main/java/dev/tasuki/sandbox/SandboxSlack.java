@@ -1,8 +1,8 @@
 package dev.tasuki.sandbox;
 
-import dev.tasuki.record.QuestionReference;
+import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.sandbox.slack.ChannelMessage;
-import dev.tasuki.sandbox.slack.SlackStandIn;
+import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.SlackUser;
 import java.net.URI;
 import java.time.Clock;
@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The Slack stand-in as the sandbox sets it up: its workspace, its people and its secrets. */
+/** The Slack fake as the sandbox sets it up: its workspace, its users and its secrets. */
 public final class SandboxSlack implements AutoCloseable {
   private static final String CHANNEL = "C0TASUKI01";
   private static final String TEAM = "T0TASUKI01";
 
-  private final SlackStandIn standIn;
+  private final FakeSlack fake;
   private final SlackSettings settings;
 
-  private SandboxSlack(SlackStandIn standIn, SlackSettings settings) {
-    this.standIn = standIn;
+  private SandboxSlack(FakeSlack fake, SlackSettings settings) {
+    this.fake = fake;
     this.settings = settings;
   }
 
@@ -28,22 +28,22 @@ public final class SandboxSlack implements AutoCloseable {
     String signingSecret = DemoPerson.secret();
     List<SlackUser> users =
         people.stream().map(person -> new SlackUser(person.slackUser(), person.name())).toList();
-    SlackStandIn standIn =
-        SlackStandIn.start(
-            new SlackStandIn.Options(
+    FakeSlack fake =
+        FakeSlack.start(
+            new FakeSlack.Options(
                 port, token, TEAM, CHANNEL, "incidents", signingSecret, users, Clock.systemUTC()));
-    standIn.connect(URI.create(starter));
+    fake.connect(URI.create(starter));
     return new SandboxSlack(
-        standIn, new SlackSettings(standIn.api(), CHANNEL, TEAM, token, signingSecret));
+        fake, new SlackSettings(fake.api(), CHANNEL, TEAM, token, signingSecret));
   }
 
   /** The page that shows the channel. */
   public String url() {
-    return standIn.url().toString();
+    return fake.url().toString();
   }
 
-  public SlackStandIn standIn() {
-    return standIn;
+  public FakeSlack fake() {
+    return fake;
   }
 
   /**
@@ -52,11 +52,11 @@ public final class SandboxSlack implements AutoCloseable {
    * @return false when the channel shows no such button yet, or the starter did not take the click
    */
   public boolean approve(DemoPerson person) {
-    for (ChannelMessage message : standIn.messages().reversed()) {
+    for (ChannelMessage message : fake.messages().reversed()) {
       Optional<String> action = approveButton(message.blocks());
       if (action.isPresent()) {
         try {
-          return standIn.clickAs(person.slackUser(), message.ts(), action.get()).status() == 200;
+          return fake.clickAs(person.slackUser(), message.ts(), action.get()).status() == 200;
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
           throw new IllegalStateException("interrupted while clicking", e);
@@ -72,7 +72,7 @@ public final class SandboxSlack implements AutoCloseable {
 
   @Override
   public void close() {
-    standIn.close();
+    fake.close();
   }
 
   private static Optional<String> approveButton(List<Map<String, Object>> blocks) {
@@ -81,7 +81,7 @@ public final class SandboxSlack implements AutoCloseable {
         .flatMap(block -> ((List<?>) block.getOrDefault("elements", List.of())).stream())
         .filter(Map.class::isInstance)
         .map(element -> String.valueOf(((Map<?, ?>) element).get("action_id")))
-        .filter(QuestionReference.APPROVE::equals)
+        .filter(ApprovalReference.APPROVE::equals)
         .findFirst();
   }
 }

@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox;
 
 /**
- * How Tasuki reaches the Slack stand-in.
+ * How Tasuki reaches the Slack fake.
  *
  * @param api base URL of the Web API, ending in a slash
  */

@@ -1,12 +1,12 @@
 package dev.tasuki.sandbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.api.RunPage;
-import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

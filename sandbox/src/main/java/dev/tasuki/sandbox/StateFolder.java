@@ -1,9 +1,9 @@
 package dev.tasuki.sandbox;
 
-import dev.tasuki.json.Json;
+import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.sandbox.alert.SourcePost;
-import dev.tasuki.sandbox.systems.SystemsStandIn;
-import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.sandbox.systems.FakeSystems;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -89,7 +89,7 @@ final class StateFolder implements AutoCloseable {
       List<DemoPerson> people,
       String alertToken,
       SlackSettings slack,
-      SystemsStandIn systems,
+      FakeSystems systems,
       boolean neighbour,
       Locale language) {}
 

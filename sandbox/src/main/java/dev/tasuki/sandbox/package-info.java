@@ -1,6 +1,5 @@
 /**
- * Everything on one machine: the real parts as processes, stand-ins for outside systems, and the
- * demo.
+ * Everything on one machine: the real parts as processes, fakes for outside systems, and the demo.
  */
 @NullMarked
 package dev.tasuki.sandbox;

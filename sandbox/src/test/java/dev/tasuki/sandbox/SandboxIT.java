@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.installation.Installation;
-import dev.tasuki.installation.Program;
-import dev.tasuki.json.Json;
+import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.values.json.Json;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
@@ -49,7 +49,7 @@ class SandboxIT {
     try (Sandbox sandbox = Sandbox.start(SandboxOptions.quiet(HOME, folder.resolve("one")))) {
       assertThat(sandbox.processes()).hasSize(4).allMatch(ChildProcess::alive);
       // Later tests start from these archives, so the classes of a run are to be in them.
-      askAboutAnIllNode(sandbox);
+      askAboutAnUnhealthyNode(sandbox);
     }
     Installation installation = Installation.at(HOME);
     assertThat(List.of(Program.WORKER, Program.STARTER))
@@ -68,7 +68,7 @@ class SandboxIT {
   @Test
   void aTerminatedInstanceTakesItsNodeAwayAndAnotherJoins() {
     try (Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(HOME, folder.resolve("one")))) {
-      String ill = sandbox.makeNodeIll();
+      String ill = sandbox.makeNodeUnhealthy();
       String provider =
           sandbox.kubernetes().node(ill).orElseThrow().at("/spec/providerID").asText();
       String instance = provider.substring(provider.lastIndexOf('/') + 1);
@@ -96,11 +96,11 @@ class SandboxIT {
     }
   }
 
-  private static void askAboutAnIllNode(Sandbox sandbox) {
+  private static void askAboutAnUnhealthyNode(Sandbox sandbox) {
     String alert =
         SampleAlert.nodeNotReady(
             sandbox.clusterName(),
-            sandbox.makeNodeIll(),
+            sandbox.makeNodeUnhealthy(),
             "firing",
             Instant.now().minusSeconds(900),
             new TreeMap<>(Map.of("tasuki_patience", "5s")));

@@ -1,12 +1,12 @@
 package dev.tasuki.starter;
 
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.journal.UsedIds;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.Journals;
 import dev.tasuki.journal.store.SharedJournal;
-import dev.tasuki.namespace.sharing.SharingCheckup;
-import dev.tasuki.namespace.sharing.SharingWatch;
+import dev.tasuki.protocol.journal.UsedIds;
+import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
+import dev.tasuki.workflows.namespace.sharing.SharingWatch;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;

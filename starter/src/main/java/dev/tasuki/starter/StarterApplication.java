@@ -2,13 +2,13 @@ package dev.tasuki.starter;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.message.TerminalLanguage;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.starter.run.LibraryRunbooks;
-import dev.tasuki.starter.run.Runbooks;
+import dev.tasuki.starter.library.LibraryRunbooks;
+import dev.tasuki.starter.library.Runbooks;
+import dev.tasuki.values.message.TerminalLanguage;
 import java.net.BindException;
 import java.nio.file.Path;
 import java.time.Clock;

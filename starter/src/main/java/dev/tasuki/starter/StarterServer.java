@@ -1,13 +1,13 @@
 package dev.tasuki.starter;
 
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.journal.Journal;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.Journals;
-import dev.tasuki.signature.Signer;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.starter.audit.StarterJournal;
 import dev.tasuki.starter.codec.WebUiOrigin;
-import dev.tasuki.starter.run.Runbooks;
+import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.text.BodyLimit;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.runtime.server.EmbeddedServer;
@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 
 /** The starter of one configuration, listening. */
 public final class StarterServer implements AutoCloseable {
-  /** Of a post of alerts; what people and Slack send is bounded by {@link BodyLimit}. */
+  /** Of a post of alerts; what users and Slack send is bounded by {@link BodyLimit}. */
   private static final int BODY_BYTES = 8 * 1024 * 1024;
 
   /** Slack's routes are Slack's own contract, and the management port's no part of the API. */

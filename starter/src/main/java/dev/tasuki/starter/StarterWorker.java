@@ -1,7 +1,6 @@
 package dev.tasuki.starter;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.history.HistoryProtection;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.client.CallbackWorkflow;
 import dev.tasuki.starter.client.Callbacks;
@@ -9,13 +8,14 @@ import dev.tasuki.starter.drill.DrillControl;
 import dev.tasuki.starter.drill.DrillsOfTarget;
 import dev.tasuki.starter.incident.DiagnosesWorkflow;
 import dev.tasuki.starter.incident.IncidentDiagnoses;
+import dev.tasuki.starter.incident.TemporalIncidents;
 import dev.tasuki.starter.readiness.NightlyReadiness;
 import dev.tasuki.starter.readiness.ReadinessChecks;
-import dev.tasuki.starter.run.TemporalIncidents;
 import dev.tasuki.starter.schedule.DueRuns;
 import dev.tasuki.starter.schedule.ScheduleKeeper;
 import dev.tasuki.starter.schedule.ScheduleWorkflow;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.workflows.history.HistoryProtection;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.grpc.StatusRuntimeException;
 import io.micronaut.context.annotation.Context;
 import io.temporal.client.WorkflowClient;

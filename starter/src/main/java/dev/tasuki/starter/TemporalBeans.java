@@ -1,16 +1,16 @@
 package dev.tasuki.starter;
 
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.history.HistoryProtection;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.Journals;
-import dev.tasuki.namespace.Namespace;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.ClosedRuns;
 import dev.tasuki.starter.run.JournaledAttempts;
-import dev.tasuki.starter.run.SearchableNamespace;
 import dev.tasuki.starter.run.TemporalRuns;
-import dev.tasuki.workflow.NamespaceAttributes;
+import dev.tasuki.starter.run.listing.SearchableNamespace;
+import dev.tasuki.workflows.history.HistoryProtection;
+import dev.tasuki.workflows.namespace.Namespace;
+import dev.tasuki.workflows.namespace.NamespaceAttributes;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.client.WorkflowClient;

@@ -1,5 +1,5 @@
 /**
- * What people, alerts and systems reach: authenticates, starts, decides, shows runs. No cloud
+ * What users, alerts and systems reach: authenticates, starts, decides, shows runs. No cloud
  * credentials come in.
  */
 @NullMarked

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.memory.MemoryWorkflow;
-import dev.tasuki.memory.Remembered;
-import dev.tasuki.starter.run.LibraryRunbooks;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.starter.library.LibraryRunbooks;
+import dev.tasuki.workflows.memory.MemoryWorkflow;
+import dev.tasuki.workflows.memory.Remembered;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.client.WorkflowOptions;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.tasuki.starter;
 
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

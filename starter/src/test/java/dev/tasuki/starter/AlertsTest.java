@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.installation.Ports;
+import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.record.Mode;
-import dev.tasuki.run.RunView;
-import dev.tasuki.workflow.RunOperations;
-import dev.tasuki.workflow.RunTags;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.workflows.run.RunOperations;
+import dev.tasuki.workflows.run.RunTags;
 import io.temporal.client.WorkflowExecutionDescription;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;

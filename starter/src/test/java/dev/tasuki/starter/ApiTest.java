@@ -4,7 +4,7 @@ import static dev.tasuki.starter.StarterFixture.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import io.temporal.client.WorkflowExecutionDescription;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;

@@ -8,9 +8,9 @@ import static dev.tasuki.starter.StarterFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.incident.RestrictedIds;
-import dev.tasuki.workflow.RunMemo;
-import dev.tasuki.workflow.RunTags;
+import dev.tasuki.incidents.model.RestrictedIds;
+import dev.tasuki.workflows.run.RunTags;
+import dev.tasuki.workflows.run.memo.RunMemo;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;

@@ -2,13 +2,13 @@ package dev.tasuki.starter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.json.Json;
-import dev.tasuki.memory.MemoryWorkflow;
+import dev.tasuki.starter.library.LeftOutFiles;
 import dev.tasuki.starter.run.ClosedRuns;
 import dev.tasuki.starter.run.JournaledAttempts;
-import dev.tasuki.starter.run.LeftOutFiles;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.memory.MemoryWorkflow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,23 +1,23 @@
 package dev.tasuki.starter;
 
-import dev.tasuki.attempt.LiveLine;
-import dev.tasuki.attempt.LockNews;
-import dev.tasuki.message.Text;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.AnswerRecord;
-import dev.tasuki.record.CommandRecord;
-import dev.tasuki.record.DecisionRecord;
-import dev.tasuki.record.Signed;
-import dev.tasuki.record.StartRecord;
-import dev.tasuki.record.SwitchRecord;
-import dev.tasuki.record.TakeRecord;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.UndoState;
-import dev.tasuki.workflow.RunInput;
-import dev.tasuki.workflow.RunOperations;
-import dev.tasuki.workflow.RunOutcome;
+import dev.tasuki.protocol.activity.LiveLine;
+import dev.tasuki.protocol.lock.LockUpdate;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.AnswerRecord;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.signed.TakeRecord;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.run.RunInput;
+import dev.tasuki.workflows.run.RunOperations;
+import dev.tasuki.workflows.run.RunOutcome;
 import io.temporal.common.converter.EncodedValues;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.workflow.DynamicWorkflow;
@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A run that asks one question, remembers what it is told, and ends when it is aborted. */
+/** A run that asks one approval request, remembers what it is told, and ends when it is aborted. */
 public final class RecordingRun implements DynamicWorkflow {
   public static final String GATE = "replace";
   public static final String DIGEST = "sha256:" + "ab".repeat(32);
@@ -114,7 +114,7 @@ public final class RecordingRun implements DynamicWorkflow {
     }
 
     @Override
-    public void lockNews(LockNews news) {
+    public void lockNews(LockUpdate news) {
       now = "has the lock " + news.key();
     }
 

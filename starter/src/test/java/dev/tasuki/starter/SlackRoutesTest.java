@@ -3,11 +3,11 @@ package dev.tasuki.starter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.configuration.SecretReference;
-import dev.tasuki.configuration.Secrets;
-import dev.tasuki.configuration.SlackRouting;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
+import dev.tasuki.configuration.policy.SlackRouting;
+import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.starter.slack.SlackSigning;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,10 +2,10 @@ package dev.tasuki.starter;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.installation.Ports;
-import dev.tasuki.json.Json;
+import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;

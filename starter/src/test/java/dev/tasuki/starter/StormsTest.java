@@ -5,14 +5,14 @@ import static dev.tasuki.starter.StarterFixture.DAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.breaker.BreakerWorkflow;
-import dev.tasuki.storm.Breaker;
-import dev.tasuki.storm.StormAsk;
-import dev.tasuki.storm.StormAsks;
-import dev.tasuki.storm.StormBoard;
-import dev.tasuki.storm.StormLimits;
-import dev.tasuki.storm.StormRulings;
-import dev.tasuki.storm.Storms;
+import dev.tasuki.runs.breaker.Breaker;
+import dev.tasuki.runs.breaker.StormAsk;
+import dev.tasuki.runs.breaker.StormAsks;
+import dev.tasuki.runs.breaker.StormBoard;
+import dev.tasuki.runs.breaker.StormLimits;
+import dev.tasuki.runs.breaker.StormRulings;
+import dev.tasuki.runs.breaker.Storms;
+import dev.tasuki.workflows.breaker.BreakerWorkflow;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -190,7 +190,7 @@ final class StormsTest {
   }
 
   @Test
-  void aNodeThatIsIllAgainAfterEachOfTwoRunsThatChangedItIsALoop() {
+  void aNodeThatIsUnhealthyAgainAfterEachOfTwoRunsThatChangedItIsALoop() {
     assertThat(states(post(again("KubeNodeNotReady", "changed-1", 1)))).containsExactly("started");
     assertThat(states(post(again("KubeNodeNotReady", "changed-1", 2)))).containsExactly("started");
     JsonNode third = post(again("KubeNodeNotReady", "changed-1", 3));
@@ -215,7 +215,7 @@ final class StormsTest {
   }
 
   @Test
-  void anotherAlertOfTheSameNodeIsTheSameThingIllAgain() {
+  void anotherAlertOfTheSameNodeIsTheSameThingUnhealthyAgain() {
     post(again("KubeNodeNotReady", "changed-1", 1));
     post(again("KubeNodeUnreachable", "changed-1", 2));
     assertThat(code(post(again("KubeNodeNotReady", "changed-1", 3)))).isEqualTo("TSK337");

@@ -6,11 +6,11 @@ import static dev.tasuki.starter.StarterFixture.ERIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
-import dev.tasuki.record.SwitchRecord;
-import dev.tasuki.record.SwitchScope;
-import dev.tasuki.switches.SwitchesWorkflow;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import java.net.http.HttpResponse;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,4 @@
-/**
- * The one JSON form of everything that is stored, signed or sent: mapper, canonical text, digest.
- */
+/** JSON under its released name, for own actions. */
 @NullMarked
 package dev.tasuki.json;
 

@@ -4,13 +4,13 @@ import java.util.Locale;
 
 /** What an error means for whoever has to go on; decides, in one place, whether a repeat helps. */
 public enum ErrorCategory {
-  /** A mistake in a runbook or in tasuki.yml; its author mends it. */
+  /** A mistake in a runbook or in tasuki.yml; its author fixes it. */
   AUTHOR,
-  /** Wrong use of a command or route; the caller mends it. */
+  /** Wrong use of a command or route; the caller fixes it. */
   USAGE,
   /** A decision or request was refused by rule; nothing changed. */
   REFUSED,
-  /** Passing trouble of a target; a definite "did not happen"; repeat later. */
+  /** A passing failure of a target; a definite "did not happen"; repeat later. */
   TRANSIENT,
   /** The target asks to slow down; a definite "did not happen"; repeat after its delay. */
   THROTTLED,

@@ -1,10 +1,10 @@
 package dev.tasuki.problem;
 
-import dev.tasuki.message.Text;
+import dev.tasuki.values.message.Text;
 
 /**
- * An error with its code, where a method cannot return it. The message follows the house's grammar
- * and holds no secret.
+ * An error with its code, where a method cannot return it. The message follows the style of all
+ * messages and holds no secret.
  */
 public final class RunbookException extends RuntimeException {
   private static final long serialVersionUID = 1L;

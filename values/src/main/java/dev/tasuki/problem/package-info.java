@@ -1,9 +1,4 @@
-/**
- * What can be wrong: places in files, problems, and the one enum of error codes.
- *
- * <p>Enter by {@link dev.tasuki.problem.Problem} and {@link dev.tasuki.problem.RunbookError}.
- * Nothing here may know the language, a cloud or a terminal.
- */
+/** The errors that an action throws. They keep their released names for own actions. */
 @NullMarked
 package dev.tasuki.problem;
 

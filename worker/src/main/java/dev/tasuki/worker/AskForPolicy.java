@@ -1,12 +1,13 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.activity.EngineActivity;
-import dev.tasuki.attempt.ActivityNames;
-import dev.tasuki.attempt.GatePolicy;
-import dev.tasuki.attempt.GateRequest;
-import dev.tasuki.configuration.TargetLookup;
+import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.policy.GatePolicies;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.policy.GatePolicies;
+import dev.tasuki.worker.incident.PresentSeverities;
 import io.temporal.activity.Activity;
 
 /** Tells a run who may pass its gate, by the owner, environment and severity of now. */

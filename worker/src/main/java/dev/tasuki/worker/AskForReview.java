@@ -1,13 +1,13 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.activity.EngineActivity;
-import dev.tasuki.attempt.ActivityNames;
-import dev.tasuki.attempt.ReviewAsked;
-import dev.tasuki.coordination.IncidentWorkflow;
-import dev.tasuki.namespace.IncidentClient;
-import dev.tasuki.record.BrokenGate;
-import dev.tasuki.review.ReviewWorkflow;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.activities.dispatch.EngineActivity;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.approval.ReviewAsked;
+import dev.tasuki.runs.signed.BrokenGate;
+import dev.tasuki.workflows.incident.IncidentWorkflow;
+import dev.tasuki.workflows.namespace.IncidentClient;
+import dev.tasuki.workflows.review.ReviewWorkflow;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;

@@ -1,17 +1,17 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.activity.EngineActivity;
-import dev.tasuki.attempt.RightsRequest;
-import dev.tasuki.attempt.TargetRequest;
-import dev.tasuki.aws.AccountCheckup;
-import dev.tasuki.aws.ConfiguredAccounts;
-import dev.tasuki.checkup.Diagnosis;
+import dev.tasuki.activities.aws.AccountCheckup;
+import dev.tasuki.activities.aws.ConfiguredAccounts;
+import dev.tasuki.activities.dispatch.EngineActivity;
+import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
+import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.iam.LeastRights;
-import dev.tasuki.kubernetes.access.ClusterCheckup;
-import dev.tasuki.kubernetes.access.ConfiguredClusters;
-import dev.tasuki.pinned.PinnedRunbook;
+import dev.tasuki.protocol.activity.TargetRequest;
+import dev.tasuki.protocol.approval.RightsRequest;
+import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.iam.LeastRights;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;

@@ -1,11 +1,16 @@
 package dev.tasuki.worker;
 
+import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.activity.Hand;
 import java.util.List;
 
-/** Hands that a worker has beside those of Tasuki, for systems of one's own. */
+/** The handlers of a team's own actions, which a worker has beside the shipped ones. */
 public record MoreHands(List<? extends Hand<?, ?>> hands) {
   public MoreHands {
     hands = List.copyOf(hands);
+  }
+
+  List<ActionHandler<?, ?>> handlers() {
+    return hands.stream().<ActionHandler<?, ?>>map(ActionHandler.class::cast).toList();
   }
 }

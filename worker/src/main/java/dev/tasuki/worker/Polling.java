@@ -1,9 +1,10 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.namespace.TemporalCheckup;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.worker.pause.SwitchWatch;
+import dev.tasuki.workflows.namespace.TemporalCheckup;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.micrometer.core.instrument.Gauge;
@@ -23,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts polling as soon as Temporal answers, and keeps looking whether it still does. Trouble is
- * told once, when it begins, and once when it is over.
+ * Starts polling as soon as Temporal answers, and keeps looking whether it still does. A problem is
+ * reported once, when it begins, and once when it is over.
  */
 @Context
 final class Polling {
@@ -42,7 +43,7 @@ final class Polling {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("tasuki-temporal-watch").daemon().factory());
   private volatile State state = State.STARTING;
-  private volatile Optional<Diagnosis> trouble = Optional.empty();
+  private volatile Optional<Diagnosis> outage = Optional.empty();
 
   /** Where the worker is. */
   enum State {
@@ -83,8 +84,8 @@ final class Polling {
   }
 
   /** Why the worker gets no work from Temporal; absent while it does, and before it has looked. */
-  Optional<Diagnosis> trouble() {
-    return trouble;
+  Optional<Diagnosis> outage() {
+    return outage;
   }
 
   private void look() {
@@ -113,7 +114,7 @@ final class Polling {
       workers.start();
       switches.begin();
     }
-    trouble = Optional.empty();
+    outage = Optional.empty();
     state = State.POLLING;
     LOG.info(
         "Polling Temporal at {}, namespace {}",
@@ -127,7 +128,7 @@ final class Polling {
     }
     Diagnosis now = TemporalCheckup.refused(configuration.temporal(), status, Locale.ENGLISH);
     boolean known = state == State.UNREACHABLE;
-    trouble = Optional.of(now);
+    outage = Optional.of(now);
     state = State.UNREACHABLE;
     if (!known) {
       LOG.warn(

@@ -1,16 +1,16 @@
 package dev.tasuki.worker;
 
 import com.google.common.base.Suppliers;
-import dev.tasuki.aws.AlertQueue;
-import dev.tasuki.aws.AlertQueue.QueuedMessage;
-import dev.tasuki.aws.ConfiguredAccounts;
-import dev.tasuki.aws.sdk.SdkCalls;
-import dev.tasuki.configuration.AlertSettings.SqsQueue;
-import dev.tasuki.configuration.Secrets;
+import dev.tasuki.activities.aws.AlertQueue;
+import dev.tasuki.activities.aws.AlertQueue.QueuedMessage;
+import dev.tasuki.activities.aws.ConfiguredAccounts;
+import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.WorkerSettings;
-import dev.tasuki.problem.CauseText;
+import dev.tasuki.configuration.alert.AlertSettings.SqsQueue;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.values.problem.CauseText;
 import io.micronaut.context.annotation.Context;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;

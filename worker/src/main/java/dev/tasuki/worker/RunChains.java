@@ -1,7 +1,7 @@
 package dev.tasuki.worker;
 
 import dev.tasuki.attempt.RunReference;
-import dev.tasuki.targetcount.TargetCountWorkflow;
+import dev.tasuki.workflows.targetcount.TargetCountWorkflow;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
@@ -13,12 +13,12 @@ import io.temporal.client.WorkflowClient;
 import java.util.concurrent.TimeUnit;
 
 /** Whether runs are still open, whatever has become of their workflow ids. */
-final class RunChains implements TargetCountWorkflow.RunEnds {
+public final class RunChains implements TargetCountWorkflow.RunEnds {
   private static final long ANSWER_SECONDS = 5;
 
   private final WorkflowClient client;
 
-  RunChains(WorkflowClient client) {
+  public RunChains(WorkflowClient client) {
     this.client = client;
   }
 

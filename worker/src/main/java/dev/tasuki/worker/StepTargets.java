@@ -1,12 +1,12 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.activity.EngineActivity;
-import dev.tasuki.attempt.ActivityNames;
-import dev.tasuki.attempt.TargetRequest;
-import dev.tasuki.configuration.TargetLookup;
+import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.record.Target;
 import java.util.Optional;
 import java.util.Set;

@@ -2,13 +2,13 @@ package dev.tasuki.worker;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
-import dev.tasuki.json.Json;
+import dev.tasuki.activities.trust.ChildOrder;
+import dev.tasuki.activities.trust.ExecutionStart;
+import dev.tasuki.activities.trust.RunHistories;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.trust.ChildOrder;
-import dev.tasuki.trust.ExecutionStart;
-import dev.tasuki.trust.RunHistories;
-import dev.tasuki.workflow.RunInput;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.run.RunInput;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.Payloads;

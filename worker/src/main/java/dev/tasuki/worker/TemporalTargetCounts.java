@@ -1,12 +1,12 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.attempt.CountedTargets;
-import dev.tasuki.attempt.TargetClaim;
-import dev.tasuki.aws.limit.TargetCounts;
+import dev.tasuki.activities.aws.limit.TargetCounts;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.targetcount.TargetCountWorkflow;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.protocol.activity.CountedTargets;
+import dev.tasuki.protocol.activity.TargetClaim;
+import dev.tasuki.workflows.run.TaskQueues;
+import dev.tasuki.workflows.targetcount.TargetCountWorkflow;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowClient;

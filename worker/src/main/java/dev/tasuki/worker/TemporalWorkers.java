@@ -1,22 +1,24 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.activity.HandsActivity;
-import dev.tasuki.breaker.BreakersOfTarget;
+import dev.tasuki.activities.dispatch.ActionActivity;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.coordination.LedIncident;
-import dev.tasuki.history.HistoryProtection;
-import dev.tasuki.journal.Journal;
-import dev.tasuki.lock.FairLock;
-import dev.tasuki.memory.NoticeMemory;
-import dev.tasuki.policy.GoneNames;
-import dev.tasuki.review.ReviewOfRun;
-import dev.tasuki.signature.Verifier;
-import dev.tasuki.switches.SwitchesOfNamespace;
-import dev.tasuki.targetcount.TargetCountOfRun;
-import dev.tasuki.workflow.RunbookWorkflow;
-import dev.tasuki.workflow.TaskQueues;
-import dev.tasuki.workflow.chat.ChoicesOfCluster;
-import dev.tasuki.workflow.chat.LastNews;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.policy.GoneNames;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.worker.incident.WorkerIncidentActivities;
+import dev.tasuki.worker.lock.WatchOfLock;
+import dev.tasuki.workflows.breaker.BreakersOfTarget;
+import dev.tasuki.workflows.history.HistoryProtection;
+import dev.tasuki.workflows.incident.LedIncident;
+import dev.tasuki.workflows.lock.FairLock;
+import dev.tasuki.workflows.memory.NoticeMemory;
+import dev.tasuki.workflows.pause.SwitchesOfNamespace;
+import dev.tasuki.workflows.review.ReviewOfRun;
+import dev.tasuki.workflows.run.RunbookWorkflow;
+import dev.tasuki.workflows.run.TaskQueues;
+import dev.tasuki.workflows.run.slack.ChoicesOfCluster;
+import dev.tasuki.workflows.run.slack.FinalUpdate;
+import dev.tasuki.workflows.targetcount.TargetCountOfRun;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.client.WorkflowClient;
 import io.temporal.worker.Worker;
@@ -46,7 +48,7 @@ final class TemporalWorkers {
       TasukiConfiguration configuration,
       WorkflowClient client,
       HistoryProtection protection,
-      HandsActivity hands,
+      ActionActivity handlers,
       Journal journal,
       Verifier verifier,
       WorkerCounts counts) {
@@ -63,7 +65,7 @@ final class TemporalWorkers {
     for (String pool : configuration.worker().pools()) {
       String queue = TaskQueues.ofPool(pool);
       Worker worker = factory.newWorker(queue, options());
-      worker.registerActivitiesImplementations(hands);
+      worker.registerActivitiesImplementations(handlers);
       if (queue.equals(TaskQueues.DEFAULT)) {
         RunbookWorkflow.register(
             worker, verifier, counts, journal, configuration.language(), configuration.zone());
@@ -71,12 +73,14 @@ final class TemporalWorkers {
             worker, verifier, new GoneNames(configuration)::reviewers, configuration.language());
         SwitchesOfNamespace.register(worker, verifier, configuration.language());
         BreakersOfTarget.register(worker, verifier, configuration.language());
-        worker.registerWorkflowImplementationTypes(LastNews.class, ChoicesOfCluster.class);
+        worker.registerWorkflowImplementationTypes(FinalUpdate.class, ChoicesOfCluster.class);
         FairLock.register(worker, configuration.language());
         LedIncident.register(worker, verifier, LedIncident.LONGEST_HISTORY);
         worker.registerWorkflowImplementationTypes(NoticeMemory.class, TargetCountOfRun.class);
         worker.registerActivitiesImplementations(
-            new WatchOfLock(client), new RunChains(client), new ChoresOfIncidents(client, journal));
+            new WatchOfLock(client),
+            new RunChains(client),
+            new WorkerIncidentActivities(client, journal));
       }
     }
     return factory;

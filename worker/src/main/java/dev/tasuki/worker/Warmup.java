@@ -1,8 +1,8 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.definition.Expression;
-import dev.tasuki.expression.Bindings;
-import dev.tasuki.expression.Expressions;
+import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.expression.Bindings;
+import dev.tasuki.runbook.expression.Expressions;
 import jakarta.inject.Singleton;
 import java.util.Map;
 

@@ -1,10 +1,10 @@
 package dev.tasuki.worker;
 
 import com.google.protobuf.ByteString;
-import dev.tasuki.activity.EngineActivity;
-import dev.tasuki.attempt.ActivityNames;
-import dev.tasuki.attempt.Canceller;
+import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.Canceller;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.WorkflowExecutionCancelRequestedEventAttributes;

@@ -1,22 +1,23 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.checkup.Checkup;
-import dev.tasuki.checkup.CheckupRounds;
-import dev.tasuki.checkup.Checkups;
-import dev.tasuki.checkup.Diagnosis;
-import dev.tasuki.checkup.Diagnosis.Condition;
-import dev.tasuki.checkup.PayloadCheckup;
+import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
+import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.WorkerSettings;
-import dev.tasuki.history.HistoryProtection;
-import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.store.JournalCheckup;
-import dev.tasuki.kubernetes.access.ClusterCheckup;
-import dev.tasuki.kubernetes.access.ConfiguredClusters;
-import dev.tasuki.namespace.AttributesCheckup;
-import dev.tasuki.namespace.Namespace;
-import dev.tasuki.namespace.sharing.SharingWatch;
+import dev.tasuki.protocol.doctor.Checkup;
+import dev.tasuki.protocol.doctor.CheckupRounds;
+import dev.tasuki.protocol.doctor.Checkups;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.Diagnosis.Condition;
+import dev.tasuki.protocol.doctor.PayloadCheckup;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.worker.pause.SwitchWatch;
+import dev.tasuki.workflows.history.HistoryProtection;
+import dev.tasuki.workflows.namespace.AttributesCheckup;
+import dev.tasuki.workflows.namespace.Namespace;
+import dev.tasuki.workflows.namespace.sharing.SharingWatch;
 import io.micronaut.context.annotation.Context;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import jakarta.annotation.PostConstruct;
@@ -77,8 +78,8 @@ final class WorkerCheckups {
     return worker.pools().contains(cluster.pool().orElse(WorkerSettings.DEFAULT_POOL));
   }
 
-  private static void warn(Diagnosis trouble) {
-    LOG.warn("{}", trouble.line());
+  private static void warn(Diagnosis outage) {
+    LOG.warn("{}", outage.line());
   }
 
   @PostConstruct

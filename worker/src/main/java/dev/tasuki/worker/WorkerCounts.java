@@ -1,10 +1,10 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.activity.EngineActivity;
-import dev.tasuki.attempt.ActivityNames;
+import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.run.RunState;
-import dev.tasuki.workflow.RunWatcher;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.workflows.run.RunWatcher;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.inject.Singleton;

@@ -1,6 +1,6 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.checkup.Diagnosis;
+import dev.tasuki.protocol.doctor.Diagnosis;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * The answer to whoever asks how the worker is.
  *
- * @param missing what keeps it from working, with its mend
+ * @param missing what keeps it from working, with its fix
  * @param warnings what only some runs will miss
  */
 record WorkerHealth(String status, List<String> missing, List<String> warnings) {
@@ -16,7 +16,7 @@ record WorkerHealth(String status, List<String> missing, List<String> warnings) 
 
   static WorkerHealth of(Polling polling, WorkerCheckups rounds) {
     List<String> missing =
-        Stream.concat(polling.trouble().stream(), rounds.broken()).map(Diagnosis::line).toList();
+        Stream.concat(polling.outage().stream(), rounds.broken()).map(Diagnosis::line).toList();
     Polling.State state = polling.state();
     return new WorkerHealth(
         state == Polling.State.POLLING && !missing.isEmpty()

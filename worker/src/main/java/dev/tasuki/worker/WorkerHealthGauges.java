@@ -1,7 +1,7 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.checkup.HealthMetric;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.protocol.doctor.HealthMetric;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Context;

@@ -1,5 +1,6 @@
 /**
- * The composition root of everything that acts: clients, hands, policy, and the Temporal workers.
+ * The composition root of everything that acts: clients, handlers, policy, and the Temporal
+ * workers.
  */
 @NullMarked
 // Its beans stay out of the other application, where a test has both on one class path.

@@ -2,17 +2,17 @@ package dev.tasuki.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.Journals;
 import dev.tasuki.journal.store.SharedJournal;
-import dev.tasuki.namespace.sharing.ProcessReports;
-import dev.tasuki.namespace.sharing.SharingCheckup;
-import dev.tasuki.signature.HistoryKey;
-import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.runs.signature.HistoryKey;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.workflows.namespace.sharing.ProcessReports;
+import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

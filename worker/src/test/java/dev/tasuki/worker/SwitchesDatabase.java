@@ -1,12 +1,12 @@
 package dev.tasuki.worker;
 
-import dev.tasuki.signature.Verifier;
-import dev.tasuki.switchboard.Switchboard;
-import dev.tasuki.switches.SwitchesOfNamespace;
-import dev.tasuki.switches.SwitchesState;
-import dev.tasuki.switches.SwitchesWorkflow;
-import dev.tasuki.workflow.TaskQueues;
-import dev.tasuki.workflow.TasukiData;
+import dev.tasuki.runs.pause.Switchboard;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.workflows.pause.SwitchesOfNamespace;
+import dev.tasuki.workflows.pause.SwitchesState;
+import dev.tasuki.workflows.pause.SwitchesWorkflow;
+import dev.tasuki.workflows.payload.TasukiData;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowOptions;
@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** A Temporal in this JVM that begins empty, with a worker for the switches. */
-final class SwitchesDatabase implements AutoCloseable {
+public final class SwitchesDatabase implements AutoCloseable {
   private final TestWorkflowEnvironment temporal =
       TestWorkflowEnvironment.newInstance(
           TestEnvironmentOptions.newBuilder()
@@ -34,21 +34,21 @@ final class SwitchesDatabase implements AutoCloseable {
                       .build())
               .build());
 
-  SwitchesDatabase(Verifier verifier) {
+  public SwitchesDatabase(Verifier verifier) {
     SwitchesOfNamespace.register(temporal.newWorker(TaskQueues.DEFAULT), verifier, Locale.ENGLISH);
     temporal.start();
   }
 
-  WorkflowClient client() {
+  public WorkflowClient client() {
     return temporal.getWorkflowClient();
   }
 
-  WorkflowStub switches() {
+  public WorkflowStub switches() {
     return client().newUntypedWorkflowStub(SwitchesWorkflow.ID);
   }
 
   /** As a backup has it that was taken at this board. */
-  void restore(Switchboard board) {
+  public void restore(Switchboard board) {
     client()
         .newUntypedWorkflowStub(
             SwitchesWorkflow.TYPE,

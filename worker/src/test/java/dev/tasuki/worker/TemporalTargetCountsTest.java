@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.attempt.RunReference;
-import dev.tasuki.attempt.TargetClaim;
-import dev.tasuki.attempt.TargetClaim.Totals;
-import dev.tasuki.targetcount.TargetCountOfRun;
-import dev.tasuki.targetcount.TargetCountWorkflow;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.protocol.activity.TargetClaim;
+import dev.tasuki.protocol.activity.TargetClaim.Totals;
+import dev.tasuki.workflows.run.TaskQueues;
+import dev.tasuki.workflows.targetcount.TargetCountOfRun;
+import dev.tasuki.workflows.targetcount.TargetCountWorkflow;
 import io.temporal.testing.TestWorkflowEnvironment;
 import java.time.Duration;
 import java.util.List;

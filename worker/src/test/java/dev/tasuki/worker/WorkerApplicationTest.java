@@ -3,12 +3,12 @@ package dev.tasuki.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.installation.Ports;
-import dev.tasuki.json.Json;
-import dev.tasuki.signature.SigningKeys;
-import dev.tasuki.signature.Verifier;
+import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.values.json.Json;
 import io.micronaut.context.ApplicationContext;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -13,8 +13,8 @@ final class Applications {
   static final String REVISION = "([A-Za-z0-9*~^<>=][-A-Za-z0-9_./+*~^<>=]{0,127})?";
 
   /**
-   * Longer than an operation may be waited for, so that the hand is the one that gives up: {@link
-   * SyncApplication.Input#within}, {@link RollBackApplication.Input#within}.
+   * Longer than an operation may be waited for, so that the handler is the one that gives up:
+   * {@link SyncApplication.Input#within}, {@link RollBackApplication.Input#within}.
    */
   static final Timing OF_AN_OPERATION =
       Timing.ofChange(TargetKind.CLUSTER).lasting(Duration.ofMinutes(75), Duration.ofMinutes(90));

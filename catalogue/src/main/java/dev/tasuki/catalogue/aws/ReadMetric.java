@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /**
  * {@code aws.metric}: one metric of CloudWatch. The window ends at the last whole minute before
- * each look, so it moves on under {@code until}. Where there is no data, all numbers are 0: test
+ * each poll, so it moves on under {@code until}. Where there is no data, all numbers are 0: test
  * {@code found} too.
  */
 public final class ReadMetric {

@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.kubernetes.CordonNode;
+import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import java.time.Duration;
 
 /**

@@ -12,7 +12,7 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.kubernetes.Rollout;
+import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import java.time.Duration;
 
 /**

@@ -12,7 +12,7 @@ import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import java.util.stream.Stream;
 
-/** {@code incident.update}: the commands of people that a run may give too. Each counts once. */
+/** {@code incident.update}: the commands of users that a run may give too. Each counts once. */
 public final class UpdateIncident {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("incident.update", Input.class, Output.class)

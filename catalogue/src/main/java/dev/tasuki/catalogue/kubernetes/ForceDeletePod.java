@@ -10,6 +10,8 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.catalogue.kubernetes.node.CordonNode;
+import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import java.util.List;
 
 /**

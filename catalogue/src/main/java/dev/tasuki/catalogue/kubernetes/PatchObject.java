@@ -13,6 +13,7 @@ import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variants;
+import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

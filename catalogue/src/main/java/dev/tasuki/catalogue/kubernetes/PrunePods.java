@@ -21,7 +21,7 @@ public final class PrunePods {
   /** Approval fact: the pods, sorted. One more voids an approval; one less does not. */
   public static final String PODS = "pods";
 
-  /** More than so many at once are refused: people are shown each. */
+  /** More than so many at once are refused: approvers are shown each. */
   public static final int MOST = 500;
 
   public static final ActionContract<Input, Output> CONTRACT =

@@ -2,19 +2,21 @@ package dev.tasuki.catalogue.kubernetes;
 
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.kubernetes.node.DrainNode;
 import java.time.Duration;
 
 /** Times of the actions that change something in a cluster and then wait. */
-final class Times {
+public final class Times {
   private static final Timing CHANGE = Timing.ofChange(TargetKind.CLUSTER);
 
   /** One request, and then waiting until an object is gone. */
   static final Timing OF_DELETION = CHANGE.lasting(Duration.ofMinutes(5), Duration.ofMinutes(15));
 
   /**
-   * Longer than {@link DrainNode.Input#within} may be, so that the hand is the one that gives up.
+   * Longer than {@link DrainNode.Input#within} may be, so that the handler is the one that gives
+   * up.
    */
-  static final Timing OF_DRAIN = CHANGE.lasting(Duration.ofHours(4), Duration.ofHours(1));
+  public static final Timing OF_DRAIN = CHANGE.lasting(Duration.ofHours(4), Duration.ofHours(1));
 
   /** Longer than {@link RunJob.Input#within} may be, likewise. */
   static final Timing OF_JOB = CHANGE.lasting(Duration.ofHours(3), Duration.ofHours(3));

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * {@code slack.post}: one message to people.
+ * {@code slack.post}: one message to users.
  *
  * <p>It is {@code reversible} and not {@code read}, so that Temporal does not repeat it on its own;
  * the message's metadata carries the step's token, by which the probe finds it again.

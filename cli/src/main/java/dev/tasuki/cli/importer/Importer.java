@@ -1,16 +1,16 @@
 package dev.tasuki.cli.importer;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.check.RunbookChecker;
 import dev.tasuki.cli.importer.draft.CheckerObjections;
 import dev.tasuki.cli.importer.draft.Draft;
 import dev.tasuki.cli.importer.draft.DraftBody;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.draft.WrittenDraft;
 import dev.tasuki.cli.importer.ssm.SsmDocument;
-import dev.tasuki.problem.Problem;
-import dev.tasuki.problem.Severity;
-import dev.tasuki.yaml.SourceText;
+import dev.tasuki.runbook.check.RunbookChecker;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.problem.Severity;
+import dev.tasuki.values.yaml.SourceText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Lists;
 import dev.tasuki.e2e.SecretSearch;
 import dev.tasuki.e2e.aws.InterruptedAwsRun.PlannedAwsRun;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.ResourceText;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whole runs of {@code aws.call} on a real Temporal server. {@code -Pkill-matrix} plays each case
+ * Whole runs of {@code aws.call} on a real Temporal server. {@code -Pkill-matrix} runs each case
  * with each interruption.
  */
 @Timeout(1500)
@@ -156,8 +156,9 @@ final class AwsRunsIT {
             .watch()
             .await(run, "asks", view -> !view.questions().isEmpty() || !view.held().isEmpty());
     assertThat(asking.held()).isEmpty();
-    // The question is searched while it stands: the message is rewritten once it is answered.
-    Supplier<String> chat = () -> Json.write(world.sandbox().slack().standIn().messages());
+    // The approval request is searched while it stands: the message is rewritten once it is
+    // answered.
+    Supplier<String> chat = () -> Json.write(world.sandbox().slack().fake().messages());
     var _ = Await.until(Duration.ofMinutes(3), () -> chat.get().contains("visible-family"));
     String question = chat.get();
     world.watch().approve(run);

@@ -2,22 +2,22 @@ package dev.tasuki.e2e.aws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.CommandRequest;
-import dev.tasuki.api.SwitchRequest;
 import dev.tasuki.e2e.ManualStart;
 import dev.tasuki.e2e.Recovery;
-import dev.tasuki.json.Json;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.CommandRequest;
+import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
-import dev.tasuki.sandbox.aws.AwsStandIn;
+import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.tools.Tools;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
  * A sandbox with many accounts, each with a role that reads and one that changes, in an AWS of its
  * own.
  */
-record AwsRunsSandbox(Sandbox sandbox, AwsStandIn aws) implements AutoCloseable {
+record AwsRunsSandbox(Sandbox sandbox, FakeAws aws) implements AutoCloseable {
   private static final String REGION = "eu-west-1";
 
   /** What the limits look up finds nothing. */
@@ -56,8 +56,7 @@ record AwsRunsSandbox(Sandbox sandbox, AwsStandIn aws) implements AutoCloseable 
     Path home = Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
     Tools tools = new ToolsCache(home, System.getenv(), _ -> {}, Locale.ENGLISH).fetch();
     Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(home, folder.resolve("sandbox")));
-    AwsRunsSandbox world =
-        new AwsRunsSandbox(sandbox, AwsStandIn.alone(WireModels.of(tools), REGION));
+    AwsRunsSandbox world = new AwsRunsSandbox(sandbox, FakeAws.alone(WireModels.of(tools), REGION));
     try {
       world.aws.play(EMPTY_ACCOUNTS);
       Files.setPosixFilePermissions(

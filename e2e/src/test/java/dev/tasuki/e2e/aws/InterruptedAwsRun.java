@@ -6,9 +6,9 @@ import com.google.common.base.Splitter;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * truthfully.
  */
 final class InterruptedAwsRun {
-  /** Each has an account of its own, by which the stand-in knows its requests. */
+  /** Each has an account of its own, by which the fake knows its requests. */
   record PlannedAwsRun(AwsChangeCase change, AwsInterruption interruption, String account) {
     @Override
     public String toString() {

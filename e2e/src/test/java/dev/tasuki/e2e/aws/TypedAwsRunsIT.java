@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.io.Resources;
 import dev.tasuki.e2e.ManualStart;
 import dev.tasuki.e2e.OnlyInKillMatrix;
-import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
-import dev.tasuki.sandbox.aws.AwsStandIn;
-import dev.tasuki.sandbox.standin.Effect;
+import dev.tasuki.sandbox.aws.FakeAws;
+import dev.tasuki.sandbox.fake.Effect;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * Typed actions in whole runs: through the checker, a gate, the roles of an account and their undo.
- * What an approval rests on makes its way through Temporal here, and not in the tests of the hands.
+ * What an approval rests on makes its way through Temporal here, and not in the tests of the
+ * handlers.
  */
 @OnlyInKillMatrix
 final class TypedAwsRunsIT {
@@ -182,7 +183,7 @@ final class TypedAwsRunsIT {
         .aws()
         .play(
             Resources.toString(
-                Resources.getResource(AwsStandIn.class, "scenarios/" + one.scenario() + ".yaml"),
+                Resources.getResource(FakeAws.class, "scenarios/" + one.scenario() + ".yaml"),
                 UTF_8));
     String instance =
         world.aws().resource("made/instance").at("/Instances/0/InstanceId").asText("none");

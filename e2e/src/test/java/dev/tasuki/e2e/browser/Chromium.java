@@ -1,9 +1,9 @@
 package dev.tasuki.e2e.browser;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.values.json.Json;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

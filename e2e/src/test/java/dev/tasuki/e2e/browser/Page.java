@@ -2,8 +2,8 @@ package dev.tasuki.e2e.browser;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

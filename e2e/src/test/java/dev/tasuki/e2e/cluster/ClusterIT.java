@@ -2,15 +2,15 @@ package dev.tasuki.e2e.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.Recovery;
-import dev.tasuki.installation.Installation;
-import dev.tasuki.installation.Ports;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Moment;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ClusterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 
-  /** A fifth of them may be ill at once before a run refuses. */
+  /** A fifth of them may be unhealthy at once before a run refuses. */
   private static final int NODES = 40;
 
   /** The alerts are all of one target, and none of them is a storm or a loop. */

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.installation.Ports;
-import dev.tasuki.json.Json;
+import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.MonitoringServers;
 import dev.tasuki.sandbox.process.ProgramOutput;
-import dev.tasuki.sandbox.standin.LoopbackHttp;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,7 +108,7 @@ final class AlertmanagerPageIT {
     return Optional.of(LoopbackHttp.Response.text(202, ""));
   }
 
-  /** The page's file, with what a team has of its own: how people are reached, and how soon. */
+  /** The page's file, with what a team has of its own: how users are reached, and how soon. */
   private String alertmanagerFile(String url) throws IOException {
     Files.writeString(folder.resolve("tasuki-token"), "the-token\n");
     ObjectNode file =

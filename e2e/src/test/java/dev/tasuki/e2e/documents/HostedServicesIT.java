@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
-import dev.tasuki.catalogue.house.DescribeService;
+import dev.tasuki.activities.knowledge.DescribeServiceHandler;
+import dev.tasuki.activities.outbound.SystemClient;
+import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.catalogue.knowledge.DescribeService;
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.knowledge.DescribeServiceHand;
-import dev.tasuki.outbound.SystemClient;
-import dev.tasuki.outbound.Systems;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
-import dev.tasuki.starter.sender.AlertDelivery;
-import dev.tasuki.starter.source.Alert;
-import dev.tasuki.starter.source.AlertSources;
+import dev.tasuki.starter.alert.sender.AlertDelivery;
+import dev.tasuki.starter.alert.source.Alert;
+import dev.tasuki.starter.alert.source.AlertSources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +109,7 @@ final class HostedServicesIT {
         new Systems(systems, Secrets.of(Map.of())::find)
             .client(systems.byName().firstEntry().getValue());
 
-    DescribeService.Output checkout = DescribeServiceHand.describe(catalogue, "checkout");
+    DescribeService.Output checkout = DescribeServiceHandler.describe(catalogue, "checkout");
 
     assertThat(checkout.owner()).isEqualTo("@payments");
     assertThat(checkout.tier()).isEqualTo("tier-1");

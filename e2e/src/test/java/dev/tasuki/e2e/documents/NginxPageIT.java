@@ -2,11 +2,11 @@ package dev.tasuki.e2e.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.ServerCertificate;
-import dev.tasuki.installation.Ports;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
-import dev.tasuki.sandbox.standin.LoopbackHttp;
 import dev.tasuki.sandbox.tools.ToolsCache;
 import java.io.IOException;
 import java.net.URI;

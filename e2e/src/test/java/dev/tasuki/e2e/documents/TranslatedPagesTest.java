@@ -3,7 +3,7 @@ package dev.tasuki.e2e.documents;
 import static dev.tasuki.e2e.documents.MarkdownPage.CHECKOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -9,10 +9,10 @@ import dev.tasuki.e2e.NeedsAControlPlane;
 import dev.tasuki.e2e.documents.MarkdownPage;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.e2e.documents.ShownConfiguration;
-import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(NeedsAControlPlane.class)
 @Timeout(600)
 final class ChartPageIT {
-  /** What the page tells people to add to their values. */
+  /** What the page tells users to add to their values. */
   private static final String MORE =
       """
       shipped: [node-replace, release-rollback]

@@ -2,8 +2,8 @@ package dev.tasuki.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.documents.MarkdownPage;
-import dev.tasuki.installation.Release;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.ProgramOutput;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 /**
  * A folder in place of a server's file system, with the release archive in its user's home. What
- * people type there is typed by a user without rights: {@code sudo} changes nobody, and a machine
+ * users type there is typed by a user without rights: {@code sudo} changes nobody, and a machine
  * where this runs as root gives its rights away.
  */
 final class Machine {

@@ -2,17 +2,17 @@ package dev.tasuki.e2e.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.check.CheckedRunbook;
+import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.iam.IdentityRights;
-import dev.tasuki.iam.LeastRights;
-import dev.tasuki.library.Library;
-import dev.tasuki.sandbox.trouble.Trouble;
-import dev.tasuki.sandbox.trouble.TroubleFiles;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.iam.IdentityRights;
+import dev.tasuki.runbook.iam.LeastRights;
+import dev.tasuki.runbook.library.Library;
+import dev.tasuki.sandbox.scenario.FailureScenario;
+import dev.tasuki.sandbox.scenario.ScenarioFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,17 +32,18 @@ final class WholeLibraryTest {
       Library.load(List.of(), StandardCatalogue.get()).runbooks();
 
   @Test
-  void everyRunbookHasATroubleWithAStoryInBothLanguages() {
-    List<Trouble> troubles = TroubleFiles.names().stream().map(TroubleFiles::read).toList();
+  void everyRunbookHasAFailureWithAStoryInBothLanguages() {
+    List<FailureScenario> scenarios =
+        ScenarioFiles.names().stream().map(ScenarioFiles::read).toList();
 
-    assertThat(troubles)
-        .allSatisfy(trouble -> assertThat(trouble.story()).containsOnlyKeys("en", "ja"));
-    // Those of incidents and drills mend nothing; WholeNightIT and DrillIT play them.
-    assertThat(troubles)
-        .extracting(Trouble::runbook)
+    assertThat(scenarios)
+        .allSatisfy(scenario -> assertThat(scenario.story()).containsOnlyKeys("en", "ja"));
+    // Those of incidents and drills fix nothing; WholeNightIT and DrillIT run them.
+    assertThat(scenarios)
+        .extracting(FailureScenario::runbook)
         .hasSameElementsAs(
             SHIPPED.keySet().stream().filter(id -> !id.matches("(incident|drill)-.*")).toList());
-    assertThat(TroubleFiles.names())
+    assertThat(ScenarioFiles.names())
         .contains("crashloop", "node", "db", "leaked-key", "bad-deploy", "volume", "cost");
   }
 

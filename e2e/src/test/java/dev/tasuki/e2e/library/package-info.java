@@ -1,4 +1,4 @@
-/** Whole runs of the shipped runbooks. Begin with {@link dev.tasuki.e2e.library.TroublesIT}. */
+/** Whole runs of the shipped runbooks. Begin with {@link dev.tasuki.e2e.library.ScenariosIT}. */
 @NullMarked
 package dev.tasuki.e2e.library;
 

@@ -1,6 +1,6 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.sandbox.standin.LoopbackHttp;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /** One request to the ledger, as its path and query say it: {@code /change?run=…&entry=…}. */
 record Ask(What what, Entry entry, LedgerAction kind, String token) {
-  /** What a hand wants of the ledger, in the order in which it wants it. */
+  /** What a handler wants of the ledger, in the order in which it wants it. */
   enum What {
     /** Before it changes anything. */
     READ,

@@ -1,7 +1,7 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.interpreter.Interpreter;
-import dev.tasuki.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.Interpreter;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;

@@ -2,12 +2,12 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.StepState;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Moment;
 import io.temporal.api.enums.v1.EventType;
 import io.temporal.api.enums.v1.WorkflowTaskFailedCause;
 import io.temporal.api.history.v1.HistoryEvent;

@@ -1,7 +1,7 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.workflows.lock.LockWorkflow;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.EventType;
 import io.temporal.api.history.v1.HistoryEvent;

@@ -12,10 +12,10 @@ import static dev.tasuki.e2e.matrix.MatrixRunbook.runs;
 import static dev.tasuki.e2e.matrix.MatrixRunbook.together;
 import static dev.tasuki.e2e.matrix.MatrixRunbook.write;
 
-import dev.tasuki.definition.Cover;
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.definition.Step;
-import dev.tasuki.run.RunState;
+import dev.tasuki.runbook.definition.Cover;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.view.RunState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What of the language, and of what people may order, stands around the step that is hit. */
+/** What of the language, and of what users may order, stands around the step that is hit. */
 enum Construct {
   /** A change of each kind under one gate. */
   PLAIN,
@@ -47,7 +47,7 @@ enum Construct {
   PARALLEL,
   /** Work by hand, then the change that is hit. */
   TASK,
-  /** The change was accepted and failed later; it is hit once people have it begun anew. */
+  /** The change was accepted and failed later; it is hit once responders have it begun anew. */
   ANEW;
 
   private static final String CHILD_ID = "matrix-child";
@@ -58,7 +58,7 @@ enum Construct {
   }
 
   /**
-   * Those that end as before after a reset, which takes people's words with it: a step that was
+   * Those that end as before after a reset, which takes responders' words with it: a step that was
    * refused once is done the second time, if nobody says again that it is not to be. Of a loop that
    * is taken back, the ledger knows the order of the first time, and the run that of the second.
    */

@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A wire to another port of this machine that can be cut and mended. */
+/** A wire to another port of this machine that can be cut and fixed. */
 final class Cut implements AutoCloseable {
   private final ServerSocket listener;
   private final int to;

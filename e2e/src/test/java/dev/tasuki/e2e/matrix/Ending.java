@@ -2,9 +2,9 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.UndoState;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.UndoState;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,12 +3,12 @@ package dev.tasuki.e2e.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.OnlyInKillMatrix;
-import dev.tasuki.run.RunState;
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.workflow.RunAttributes;
-import dev.tasuki.workflow.RunMemo;
-import dev.tasuki.workflow.RunTags;
-import dev.tasuki.workflow.TasukiData;
+import dev.tasuki.workflows.payload.TasukiData;
+import dev.tasuki.workflows.run.RunAttributes;
+import dev.tasuki.workflows.run.RunTags;
+import dev.tasuki.workflows.run.memo.RunMemo;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
 import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;
 import io.temporal.client.WorkflowClient;

@@ -2,11 +2,11 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.pinned.PinnedRunbook;
-import dev.tasuki.run.RunState;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.tasuki.e2e.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.OnlyInKillMatrix;
-import dev.tasuki.json.Json;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * A change of each repeat class, in every construct around it, interrupted at every moment. By
- * default a sample; {@code mvn verify -Pkill-matrix} plays everything.
+ * default a sample; {@code mvn verify -Pkill-matrix} runs everything.
  */
 @Timeout(900)
 final class KillMatrixIT {

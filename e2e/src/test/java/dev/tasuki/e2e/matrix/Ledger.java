@@ -1,10 +1,10 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Barriers;
-import dev.tasuki.sandbox.standin.Content;
-import dev.tasuki.sandbox.standin.LoopbackHttp;
-import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Barriers;
+import dev.tasuki.sandbox.fake.Content;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
+import dev.tasuki.sandbox.fake.Moment;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

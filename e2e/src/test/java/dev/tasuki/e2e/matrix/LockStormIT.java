@@ -3,12 +3,12 @@ package dev.tasuki.e2e.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.OnlyInKillMatrix;
-import dev.tasuki.lock.LockState;
-import dev.tasuki.pinned.PinnedRunbook;
-import dev.tasuki.run.RunState;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.workflows.lock.LockState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,14 +2,14 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.JournalSegment;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.chain.JournalVerification;
 import dev.tasuki.journal.store.JournalFolder;
-import dev.tasuki.run.RunView;
-import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.view.RunView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

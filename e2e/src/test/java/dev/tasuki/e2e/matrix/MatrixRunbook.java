@@ -3,23 +3,23 @@ package dev.tasuki.e2e.matrix;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.catalogue.people.DoTask;
-import dev.tasuki.definition.ActionBuilder;
-import dev.tasuki.definition.Cover;
-import dev.tasuki.definition.Expression;
-import dev.tasuki.definition.FinishOutcome;
-import dev.tasuki.definition.Gate;
-import dev.tasuki.definition.OnDenied;
-import dev.tasuki.definition.OnFailure;
-import dev.tasuki.definition.OnTimeout;
-import dev.tasuki.definition.Phase;
-import dev.tasuki.definition.PhaseName;
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.definition.Step;
-import dev.tasuki.definition.Template;
-import dev.tasuki.definition.Until;
-import dev.tasuki.pinned.PinnedActions;
-import dev.tasuki.pinned.PinnedRunbook;
+import dev.tasuki.catalogue.systems.DoTask;
+import dev.tasuki.runbook.definition.ActionBuilder;
+import dev.tasuki.runbook.definition.Cover;
+import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.FinishOutcome;
+import dev.tasuki.runbook.definition.Gate;
+import dev.tasuki.runbook.definition.OnDenied;
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.OnTimeout;
+import dev.tasuki.runbook.definition.Phase;
+import dev.tasuki.runbook.definition.PhaseName;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.definition.Until;
+import dev.tasuki.runbook.pinned.PinnedActions;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,7 +34,7 @@ final class MatrixRunbook {
   private static final Catalogue CATALOGUE =
       Catalogue.of(
           Stream.<ActionContract<?, ?>>concat(
-                  Stream.of(LookHand.CONTRACT, DoTask.CONTRACT),
+                  Stream.of(ReadOnlyHandler.CONTRACT, DoTask.CONTRACT),
                   Arrays.stream(LedgerAction.values())
                       .flatMap(kind -> Stream.of(kind.contract(), kind.erasing())))
               .toList());
@@ -65,7 +65,7 @@ final class MatrixRunbook {
       RunbookDefinition definition, SortedMap<String, RunbookDefinition> children) {
     PinnedActions actions = new PinnedActions(CATALOGUE);
     Arrays.stream(LedgerAction.values()).forEach(kind -> actions.add(kind.action(), input("a")));
-    actions.add(LookHand.ACTION, input("a"));
+    actions.add(ReadOnlyHandler.ACTION, input("a"));
     actions.add(DoTask.CONTRACT.name(), task("a"));
     return new PinnedRunbook(definition, new TreeMap<>(), children, actions.facts());
   }
@@ -112,7 +112,7 @@ final class MatrixRunbook {
             OnTimeout.HOLD,
             Optional.empty(),
             Optional.of(change));
-    return action(id, LookHand.ACTION, input(change), Optional.of(until));
+    return action(id, ReadOnlyHandler.ACTION, input(change), Optional.of(until));
   }
 
   private static Step action(

@@ -5,7 +5,9 @@ import dev.tasuki.worker.WorkerApplication;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/** The worker, with hands for the ledger; first argument: its address, the rest: the worker's. */
+/**
+ * The worker, with handlers for the ledger; first argument: its address, the rest: the worker's.
+ */
 public final class MatrixWorker {
   private MatrixWorker() {}
 
@@ -14,13 +16,13 @@ public final class MatrixWorker {
         Arrays.copyOfRange(arguments, 1, arguments.length),
         new MoreHands(
             Stream.concat(
-                    Stream.of(new LookHand(arguments[0])),
+                    Stream.of(new ReadOnlyHandler(arguments[0])),
                     Arrays.stream(LedgerAction.values())
                         .flatMap(
                             kind ->
                                 Stream.of(
-                                    new LedgerHand(arguments[0], kind, false),
-                                    new LedgerHand(arguments[0], kind, true))))
+                                    new LedgerHandler(arguments[0], kind, false),
+                                    new LedgerHandler(arguments[0], kind, true))))
                 .toList()));
   }
 }

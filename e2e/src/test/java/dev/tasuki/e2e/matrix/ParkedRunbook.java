@@ -1,11 +1,11 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.definition.Cover;
-import dev.tasuki.definition.Gate;
-import dev.tasuki.definition.OnDenied;
-import dev.tasuki.definition.Step;
-import dev.tasuki.definition.Template;
-import dev.tasuki.pinned.PinnedRunbook;
+import dev.tasuki.runbook.definition.Cover;
+import dev.tasuki.runbook.definition.Gate;
+import dev.tasuki.runbook.definition.OnDenied;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package dev.tasuki.e2e.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.OnlyInKillMatrix;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +29,7 @@ final class ParkedRunsIT {
   private static final int RUNS = 2_000;
   private static final int CACHED = 600;
 
-  /** How many people answer at the same time. */
+  /** How many users answer at the same time. */
   private static final int PEOPLE = 20;
 
   private static final long MOST_BYTES = 512L << 20;

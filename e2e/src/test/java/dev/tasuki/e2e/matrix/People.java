@@ -1,6 +1,6 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.view.RunView;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

@@ -1,11 +1,11 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.definition.Cover;
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.definition.Step;
-import dev.tasuki.pinned.PinnedRunbook;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunState;
+import dev.tasuki.runbook.definition.Cover;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,18 +1,18 @@
 package dev.tasuki.e2e.matrix;
 
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.AnswerRecord;
-import dev.tasuki.record.CommandRecord;
-import dev.tasuki.record.DecisionRecord;
-import dev.tasuki.record.Person;
-import dev.tasuki.record.Signed;
-import dev.tasuki.record.Verdict;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.AnswerRecord;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.signature.Signer;
-import dev.tasuki.workflow.RunOperations;
+import dev.tasuki.workflows.run.RunOperations;
 import io.grpc.StatusRuntimeException;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowClient;
@@ -57,7 +57,7 @@ final class Responder {
     this.manner = manner;
   }
 
-  /** How many questions this person has approved. */
+  /** How many approval requests this person has approved. */
   int approvals() {
     return approvals;
   }

@@ -2,7 +2,7 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.view.RunView;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

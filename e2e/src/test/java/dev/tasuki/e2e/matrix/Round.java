@@ -1,6 +1,6 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.view.RunView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,7 +132,7 @@ final class Round {
     }
   }
 
-  /** Plays these runs to their end, and then from one of their workflow tasks on once more. */
+  /** Takes these runs to their end, and then from one of their workflow tasks on once more. */
   void setBack(List<Setback> all) {
     for (int from = 0; from < all.size(); from += SET_BACK_AT_ONCE) {
       List<Setback> part = all.subList(from, Math.min(all.size(), from + SET_BACK_AT_ONCE));

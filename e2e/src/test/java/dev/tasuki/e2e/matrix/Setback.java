@@ -2,7 +2,7 @@ package dev.tasuki.e2e.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.view.RunView;
 import java.util.List;
 
 /** A run that came to its end and is then reset to one of its workflow tasks. */

@@ -3,11 +3,11 @@ package dev.tasuki.e2e.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.StepState;
-import dev.tasuki.run.StepView;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.StepView;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Moment;
 import java.time.Duration;
 import java.util.Optional;
 

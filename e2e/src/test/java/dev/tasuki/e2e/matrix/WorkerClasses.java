@@ -1,7 +1,7 @@
 package dev.tasuki.e2e.matrix;
 
-import dev.tasuki.installation.ClassArchive;
-import dev.tasuki.installation.Release;
+import dev.tasuki.configuration.installation.ClassArchive;
+import dev.tasuki.configuration.installation.Release;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@
  * ledger that survives all of it counts what really happened.
  *
  * <p>Enter by {@link dev.tasuki.e2e.matrix.KillMatrixIT}. {@link
- * dev.tasuki.e2e.matrix.MatrixWorker} is the ordinary worker with hands for the ledger.
+ * dev.tasuki.e2e.matrix.MatrixWorker} is the ordinary worker with handlers for the ledger.
  */
 @NullMarked
 package dev.tasuki.e2e.matrix;

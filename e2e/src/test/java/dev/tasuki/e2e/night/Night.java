@@ -5,25 +5,25 @@ import static dev.tasuki.sandbox.DemoPerson.JIRO;
 import static dev.tasuki.sandbox.DemoPerson.TARO;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.incident.IncidentEntry;
-import dev.tasuki.incident.IncidentEntry.Kind;
-import dev.tasuki.incident.IncidentPhase;
-import dev.tasuki.incident.IncidentRun;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.incident.report.IncidentReport;
-import dev.tasuki.incident.report.ReportText;
-import dev.tasuki.incident.rule.IncidentSeverity;
-import dev.tasuki.incidentmessage.IncidentButtons;
-import dev.tasuki.json.Json;
-import dev.tasuki.record.QuestionReference;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.UndoState;
+import dev.tasuki.incidents.model.IncidentEntry;
+import dev.tasuki.incidents.model.IncidentEntry.Kind;
+import dev.tasuki.incidents.model.IncidentPhase;
+import dev.tasuki.incidents.model.IncidentRun;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.report.IncidentReport;
+import dev.tasuki.incidents.report.ReportText;
+import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Effect;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.slack.ChannelMessage;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Effect;
-import dev.tasuki.sandbox.standin.LoopbackHttp;
-import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.slack.incident.IncidentButtons;
+import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -34,8 +34,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node fails and checkout with it. The first on duty sleeps, a rollback does not help and leaves
- * a silence behind, the command changes while a question is open, and three crashes come between.
+ * A node fails and checkout with it. The first on call sleeps, a rollback does not help and leaves
+ * a silence behind, the command changes while an approval request is open, and three crashes come
+ * between.
  */
 final class Night {
   static final String TITLE = "Checkout fails for some customers";
@@ -60,10 +61,10 @@ final class Night {
                     .findFirst());
   }
 
-  /** Plays it, and gives the signed report as Markdown. */
+  /** Runs it, and gives the signed report as Markdown. */
   String play() throws InterruptedException {
     theAlertIsTriagedAndTheSecondPersonAnswers();
-    aRollbackDoesNotHelpAndLeavesADebt();
+    aRollbackDoesNotHelpAndLeavesAFailedRollback();
     String run = itBecomesSev1WhileARunAsks();
     theCommandChangesInTheMiddleOfAnApproval(run);
     itRecovers();
@@ -163,7 +164,7 @@ final class Night {
                 && it.runs().stream().noneMatch(IncidentRun::open));
   }
 
-  private void aRollbackDoesNotHelpAndLeavesADebt() throws InterruptedException {
+  private void aRollbackDoesNotHelpAndLeavesAFailedRollback() throws InterruptedException {
     stage.skip(Duration.ofMinutes(4));
     people.say(HANAKO, "call taro Please look at tonight's release");
     people.click(TARO, people.message("tonight's release"), IncidentButtons.of("acknowledge"));
@@ -177,12 +178,12 @@ final class Night {
                         : usual.get()));
     String run =
         people.start(TARO, "release-revert reason=\"The errors began after tonight's release\"");
-    ChannelMessage question = people.message(run, QuestionReference.APPROVE);
+    ChannelMessage question = people.message(run, ApprovalReference.APPROVE);
     assertThat(question.toString())
         .as("the commander is called")
         .contains(stage.person(HANAKO).slackUser());
     stage.skip(Duration.ofMinutes(2));
-    assertThat(people.click(HANAKO, question, QuestionReference.APPROVE)).doesNotContain("TSK");
+    assertThat(people.click(HANAKO, question, ApprovalReference.APPROVE)).doesNotContain("TSK");
     people.run(
         run,
         "is held for its debt",
@@ -202,7 +203,7 @@ final class Night {
   private String itBecomesSev1WhileARunAsks() throws InterruptedException {
     String run =
         people.start(JIRO, "node-empty node=" + node + " reason=\"Its pods fail all requests\"");
-    ChannelMessage question = people.message(run, QuestionReference.APPROVE);
+    ChannelMessage question = people.message(run, ApprovalReference.APPROVE);
     people.say(HANAKO, "severity SEV1 Most checkouts fail now, and the rollback did not help");
     if (!stage.isReal()) {
       people.incident("the lead is called", it -> !it.calls().isEmpty());
@@ -216,7 +217,7 @@ final class Night {
         "news Most checkouts fail. The release is not the cause; we will move the pods off "
             + node);
     stage.skip(Duration.ofMinutes(6));
-    assertThat(people.click(TARO, question, QuestionReference.APPROVE)).doesNotContain("TSK");
+    assertThat(people.click(TARO, question, ApprovalReference.APPROVE)).doesNotContain("TSK");
     RunView anew =
         people.run(
             run, "asks anew", it -> it.questions().stream().anyMatch(one -> one.revision() == 2));
@@ -226,9 +227,9 @@ final class Night {
   }
 
   private void theCommandChangesInTheMiddleOfAnApproval(String run) throws InterruptedException {
-    ChannelMessage question = people.message(run, QuestionReference.APPROVE, "is SEV1 now");
+    ChannelMessage question = people.message(run, ApprovalReference.APPROVE, "is SEV1 now");
     people.message(IncidentButtons.of("more"), "Move all pods off");
-    assertThat(people.click(TARO, question, QuestionReference.APPROVE))
+    assertThat(people.click(TARO, question, ApprovalReference.APPROVE))
         .as("he does not command yet")
         .contains("TSK");
     people.say(
@@ -245,11 +246,11 @@ final class Night {
         .contains("Move all pods off");
     people.in(TARO).fill("understood", "The node is the cause; I decide on moving its pods");
     assertThat(people.submit(TARO)).contains("You are now the incident commander");
-    assertThat(people.click(HANAKO, question, QuestionReference.APPROVE))
+    assertThat(people.click(HANAKO, question, ApprovalReference.APPROVE))
         .as("she no longer does")
         .contains("TSK");
     stage.skip(Duration.ofMinutes(1));
-    assertThat(people.click(TARO, question, QuestionReference.APPROVE)).doesNotContain("TSK");
+    assertThat(people.click(TARO, question, ApprovalReference.APPROVE)).doesNotContain("TSK");
     assertThat(people.run(run, "ends", it -> it.state().ended()).state()).isEqualTo(RunState.DONE);
   }
 

@@ -3,12 +3,12 @@ package dev.tasuki.e2e.night;
 import static dev.tasuki.sandbox.DemoPerson.TARO;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.incident.IncidentRun;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.incidentmessage.IncidentButtons;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.incidents.model.IncidentRun;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.slack.incident.IncidentButtons;
+import dev.tasuki.slack.run.RunButtons;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.tasuki.e2e.night;
 
-import dev.tasuki.message.ResourceText;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
-import dev.tasuki.sandbox.slack.SlackStandIn;
-import dev.tasuki.sandbox.systems.SystemsStandIn;
+import dev.tasuki.sandbox.slack.FakeSlack;
+import dev.tasuki.sandbox.systems.FakeSystems;
+import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** An installation on which the night is played. */
+/** An installation on which the night is simulated. */
 interface NightStage {
-  /** Under {@code people.groups}. Jiro is first on duty, and sleeps. */
+  /** Under {@code people.groups}. Jiro is first on call, and sleeps. */
   String GROUPS =
       "\"@sre-oncall\": [hanako, taro, jiro]\n    \"@first\": [jiro]\n    \"@second\": [hanako]\n    \"@leads\": [taro]\n    \"@csirt\": [hanako, taro]";
 
@@ -45,9 +45,9 @@ interface NightStage {
     return runbooks;
   }
 
-  SlackStandIn slack();
+  FakeSlack slack();
 
-  SystemsStandIn systems();
+  FakeSystems systems();
 
   KubernetesCluster kubernetes();
 
@@ -68,6 +68,6 @@ interface NightStage {
   /** Ends worker and starter, cuts off what they were waiting for, and starts them again. */
   void crash(Runnable cutOff);
 
-  /** Whether processes are killed, and people are mailed and phoned and answer by a key. */
+  /** Whether processes are killed, and users are mailed and phoned and answer by a key. */
   boolean isReal();
 }

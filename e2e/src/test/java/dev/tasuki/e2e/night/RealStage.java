@@ -1,14 +1,14 @@
 package dev.tasuki.e2e.night;
 
 import dev.tasuki.e2e.HistoryLines;
-import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
-import dev.tasuki.sandbox.slack.SlackStandIn;
-import dev.tasuki.sandbox.systems.SystemsStandIn;
+import dev.tasuki.sandbox.slack.FakeSlack;
+import dev.tasuki.sandbox.systems.FakeSystems;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,12 +40,12 @@ record RealStage(Sandbox sandbox) implements NightStage, AutoCloseable {
   }
 
   @Override
-  public SlackStandIn slack() {
-    return sandbox.slack().standIn();
+  public FakeSlack slack() {
+    return sandbox.slack().fake();
   }
 
   @Override
-  public SystemsStandIn systems() {
+  public FakeSystems systems() {
     return sandbox.systems();
   }
 

@@ -2,16 +2,16 @@ package dev.tasuki.e2e.night;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.RunPage;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.json.Json;
+import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Gestures;
+import dev.tasuki.values.json.Json;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** What the people of the night do and see: they type and click in Slack, and read by the API. */
+/** What the users of the night do and see: they type and click in Slack, and read by the API. */
 final class Responders {
   static final Duration PATIENCE = Duration.ofMinutes(4);
 
@@ -39,7 +39,7 @@ final class Responders {
     this.stage = stage;
   }
 
-  /** Time moves on a little with each look, so that pauses between attempts cost none. */
+  /** Time moves on a little with each poll, so that pauses between attempts cost none. */
   <T> T await(String what, Supplier<Optional<T>> look) {
     AtomicReference<Optional<T>> seen = new AtomicReference<>(Optional.empty());
     boolean came =
@@ -133,7 +133,7 @@ final class Responders {
     return told.split("`", -1)[1];
   }
 
-  /** The stand-in's user, who is Hanako, does it. */
+  /** The fake's user, who is Hanako, does it. */
   void acknowledgeInThePager(String key) {
     String event =
         Json.write(

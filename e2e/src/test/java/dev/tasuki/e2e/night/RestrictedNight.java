@@ -5,9 +5,9 @@ import static dev.tasuki.sandbox.DemoPerson.JIRO;
 import static dev.tasuki.sandbox.DemoPerson.TARO;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.record.QuestionReference;
-import dev.tasuki.run.RunState;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.slack.Gestures;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ final class RestrictedNight {
   /** A run in it that waits at its gate. */
   String ask(String node) throws InterruptedException {
     String run = people.start(TARO, "node-empty node=" + node + " reason=\"" + SECRET + "\"");
-    people.message(run, QuestionReference.APPROVE);
+    people.message(run, ApprovalReference.APPROVE);
     return run;
   }
 }

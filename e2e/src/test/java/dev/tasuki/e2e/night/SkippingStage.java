@@ -4,24 +4,24 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Timestamp;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.installation.Ports;
-import dev.tasuki.json.Json;
-import dev.tasuki.run.RunAttribute;
+import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.view.RunAttribute;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
-import dev.tasuki.sandbox.kubernetes.KubernetesStandIn;
 import dev.tasuki.sandbox.kubernetes.Manifests;
-import dev.tasuki.sandbox.slack.SlackStandIn;
+import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.SlackUser;
-import dev.tasuki.sandbox.systems.SystemsStandIn;
-import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.sandbox.systems.FakeSystems;
 import dev.tasuki.starter.StarterServer;
-import dev.tasuki.starter.run.LibraryRunbooks;
+import dev.tasuki.starter.library.LibraryRunbooks;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.worker.WorkerApplication;
-import dev.tasuki.workflow.NamespaceAttributes;
+import dev.tasuki.workflows.namespace.NamespaceAttributes;
 import io.micronaut.context.ApplicationContext;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
 import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;
@@ -66,9 +66,9 @@ final class SkippingStage implements NightStage, AutoCloseable {
       Stream.of(DemoPerson.HANAKO, DemoPerson.TARO, DemoPerson.JIRO)
           .map(name -> new DemoPerson(name, "U0" + name.toUpperCase(Locale.ROOT), name + "-token"))
           .toList();
-  private final SlackStandIn slack =
-      SlackStandIn.start(
-          new SlackStandIn.Options(
+  private final FakeSlack slack =
+      FakeSlack.start(
+          new FakeSlack.Options(
               0,
               SECRET,
               "T0NIGHT",
@@ -79,8 +79,8 @@ final class SkippingStage implements NightStage, AutoCloseable {
                   .map(person -> new SlackUser(person.slackUser(), person.name()))
                   .toList(),
               clock));
-  private final SystemsStandIn systems = new SystemsStandIn();
-  private final KubernetesStandIn kubernetes = KubernetesStandIn.start(Ports.free());
+  private final FakeSystems systems = new FakeSystems();
+  private final FakeKubernetes kubernetes = FakeKubernetes.start(Ports.free());
   private final SigningKeys keys = SigningKeys.make("night");
   private final Secrets secrets =
       Secrets.of(Map.of("SECRET", SECRET, "SYSTEMS", systems.token(), "KEY", keys.privateText()));
@@ -172,12 +172,12 @@ final class SkippingStage implements NightStage, AutoCloseable {
   }
 
   @Override
-  public SlackStandIn slack() {
+  public FakeSlack slack() {
     return slack;
   }
 
   @Override
-  public SystemsStandIn systems() {
+  public FakeSystems systems() {
     return systems;
   }
 

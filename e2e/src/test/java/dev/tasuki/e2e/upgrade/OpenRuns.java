@@ -2,21 +2,21 @@ package dev.tasuki.e2e.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.SwitchRequest;
 import dev.tasuki.e2e.ManualStart;
 import dev.tasuki.e2e.Recovery;
-import dev.tasuki.json.Json;
-import dev.tasuki.record.QuestionReference;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -121,9 +121,9 @@ final class OpenRuns {
   }
 
   private Optional<ChannelMessage> question(String run) {
-    return sandbox.slack().standIn().messages().reversed().stream()
+    return sandbox.slack().fake().messages().reversed().stream()
         .filter(message -> Json.write(message.blocks()).contains(run))
-        .filter(message -> Json.write(message.blocks()).contains(QuestionReference.APPROVE))
+        .filter(message -> Json.write(message.blocks()).contains(ApprovalReference.APPROVE))
         .findFirst();
   }
 
@@ -132,18 +132,18 @@ final class OpenRuns {
     try {
       sandbox
           .slack()
-          .standIn()
+          .fake()
           .clickAs(
               sandbox.person(DemoPerson.HANAKO).slackUser(),
               question.ts(),
-              QuestionReference.APPROVE);
+              ApprovalReference.APPROVE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);
     }
   }
 
-  /** People answer everything, and each run comes to its end. */
+  /** Users answer everything, and each run comes to its end. */
   void finish() {
     sandbox.allowEvictions();
     click(asked.run());

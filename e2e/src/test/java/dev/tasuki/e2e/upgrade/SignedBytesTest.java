@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.json.Json;
-import dev.tasuki.record.Signed;
-import dev.tasuki.record.SignedAs;
-import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.SignedAs;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

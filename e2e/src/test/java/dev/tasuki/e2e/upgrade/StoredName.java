@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.TreeMap;

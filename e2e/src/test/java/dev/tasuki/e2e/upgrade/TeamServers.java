@@ -1,15 +1,15 @@
 package dev.tasuki.e2e.upgrade;
 
-import dev.tasuki.installation.Installation;
-import dev.tasuki.installation.Ports;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.ResourceText;
+import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
-import dev.tasuki.signature.SigningKeys;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -111,7 +111,7 @@ final class TeamServers implements AutoCloseable {
     var _ = ready(starter, own.starterManagement());
     String url = "http://127.0.0.1:" + own.starter();
     sandbox.api().moveTo(url);
-    sandbox.slack().standIn().connect(URI.create(url));
+    sandbox.slack().fake().connect(URI.create(url));
     return starter;
   }
 
@@ -151,7 +151,7 @@ final class TeamServers implements AutoCloseable {
                 Map.entry("temporal", sandbox.temporalAddress()),
                 Map.entry("secrets", String.valueOf(sandbox.tokenFile(hanako.name()).getParent())),
                 Map.entry("aws", sandbox.aws().url()),
-                Map.entry("slack", sandbox.slack().standIn().api()),
+                Map.entry("slack", sandbox.slack().fake().api()),
                 Map.entry("hanako-slack", hanako.slackUser()),
                 Map.entry("hanako-token", Json.digestOfText(hanako.token())),
                 Map.entry("taro-slack", taro.slackUser()),

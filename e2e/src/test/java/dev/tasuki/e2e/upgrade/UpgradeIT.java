@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.HistoryLines;
 import dev.tasuki.e2e.Recovery;
-import dev.tasuki.message.ResourceText;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledIfSystemProperty(named = "tasuki.upgrade", matches = "true")
 @Timeout(1500) // The first time, it also builds a release.
 final class UpgradeIT {
-  /** A fifth of them may be ill at once before a run refuses. */
+  /** A fifth of them may be unhealthy at once before a run refuses. */
   private static final int NODES = 60;
 
   /** In which the calls end that were made without a proof. */

@@ -1,6 +1,6 @@
 /**
  * An upgrade from the released version while runs are open: its own processes, built from the
- * history, play the first half, those of this checkout the second.
+ * history, run the first half, those of this checkout the second.
  *
  * <p>Enter by {@link dev.tasuki.e2e.upgrade.UpgradeIT}.
  */

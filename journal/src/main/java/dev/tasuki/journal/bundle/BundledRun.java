@@ -1,8 +1,8 @@
 package dev.tasuki.journal.bundle;
 
-import dev.tasuki.journal.JournalEntry;
-import dev.tasuki.journal.RunEntries;
 import dev.tasuki.journal.chain.StoredEntry;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.journal.RunEntries;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

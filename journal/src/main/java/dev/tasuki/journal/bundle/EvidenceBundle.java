@@ -2,8 +2,6 @@ package dev.tasuki.journal.bundle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.journal.JournalEntry;
-import dev.tasuki.journal.RunEntries;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.JournalRow;
 import dev.tasuki.journal.chain.JournalSearch;
@@ -11,11 +9,13 @@ import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.chain.ReadAhead;
 import dev.tasuki.journal.chain.SignedHead;
 import dev.tasuki.journal.chain.StoredEntry;
-import dev.tasuki.json.Json;
-import dev.tasuki.payload.PayloadStore;
-import dev.tasuki.payload.PayloadStoreException;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.journal.RunEntries;
+import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.runs.payload.PayloadStoreException;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

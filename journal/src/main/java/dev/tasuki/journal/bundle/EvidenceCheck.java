@@ -1,14 +1,14 @@
 package dev.tasuki.journal.bundle;
 
-import dev.tasuki.journal.JournalEntry;
-import dev.tasuki.journal.SignedEntries;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.SignedHead;
 import dev.tasuki.journal.chain.StoredEntry;
-import dev.tasuki.json.Json;
-import dev.tasuki.payload.PayloadStore;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.journal.SignedEntries;
+import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

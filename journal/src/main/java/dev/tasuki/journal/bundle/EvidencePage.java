@@ -2,10 +2,10 @@ package dev.tasuki.journal.bundle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.StoredEntry;
-import dev.tasuki.message.Messages;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.message.Messages;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

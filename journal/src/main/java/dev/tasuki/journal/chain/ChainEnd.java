@@ -2,7 +2,7 @@ package dev.tasuki.journal.chain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

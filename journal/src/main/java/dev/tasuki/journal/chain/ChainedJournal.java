@@ -2,11 +2,11 @@ package dev.tasuki.journal.chain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.journal.Journal;
-import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.signature.LineKey;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.runs.signature.LineKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -186,7 +186,7 @@ public final class ChainedJournal implements Journal {
   private RunbookException unreachable() {
     return new RunbookException(
         RunbookError.JOURNAL_UNREACHABLE,
-        "nothing is done until the journal can be written: " + trouble().orElse(SLOW));
+        "nothing is done until the journal can be written: " + outage().orElse(SLOW));
   }
 
   @Override
@@ -197,7 +197,7 @@ public final class ChainedJournal implements Journal {
   }
 
   @Override
-  public Optional<String> trouble() {
+  public Optional<String> outage() {
     return away().map(Outage::why);
   }
 
@@ -271,7 +271,7 @@ public final class ChainedJournal implements Journal {
       if (outage.isEmpty() && !closed) {
         LOG.error(
             "{}: the journal cannot be written: {}", RunbookError.JOURNAL_UNREACHABLE.id(), why);
-        // Also keeps a store that can only be read from passing as mended.
+        // Also keeps a store that can only be read from passing as fixed.
         var _ = report(JournalEntry.of("outage", writer.clock().instant(), "", why, Map.of()));
       }
       outage = Optional.of(new Outage(outage.map(Outage::sinceNanos).orElse(began), why));

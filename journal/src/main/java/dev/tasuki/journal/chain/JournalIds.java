@@ -1,9 +1,9 @@
 package dev.tasuki.journal.chain;
 
-import dev.tasuki.incident.IncidentIds;
-import dev.tasuki.journal.IncidentEntries;
-import dev.tasuki.journal.RunEntries;
-import dev.tasuki.journal.UsedIds;
+import dev.tasuki.incidents.model.IncidentIds;
+import dev.tasuki.protocol.journal.IncidentEntries;
+import dev.tasuki.protocol.journal.RunEntries;
+import dev.tasuki.protocol.journal.UsedIds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.tasuki.journal.chain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.protocol.journal.JournalEntry;
 import java.time.Instant;
 import java.util.List;
 

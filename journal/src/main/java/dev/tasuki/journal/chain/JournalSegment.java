@@ -2,9 +2,9 @@ package dev.tasuki.journal.chain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;

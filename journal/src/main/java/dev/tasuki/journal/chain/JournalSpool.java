@@ -1,7 +1,7 @@
 package dev.tasuki.journal.chain;
 
-import dev.tasuki.journal.JournalEntry;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.journal.JournalEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.tasuki.journal.chain;
 
-import dev.tasuki.journal.RunEntries;
-import dev.tasuki.payload.PayloadStore;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.journal.RunEntries;
+import dev.tasuki.runs.payload.PayloadStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

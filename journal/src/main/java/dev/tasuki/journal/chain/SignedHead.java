@@ -1,8 +1,8 @@
 package dev.tasuki.journal.chain;
 
-import dev.tasuki.journal.JournalEntry;
-import dev.tasuki.json.Json;
-import dev.tasuki.signature.LineKey;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.runs.signature.LineKey;
+import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

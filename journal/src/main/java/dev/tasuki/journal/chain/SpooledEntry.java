@@ -2,8 +2,8 @@ package dev.tasuki.journal.chain;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.json.Json;
-import dev.tasuki.signature.LineKey;
+import dev.tasuki.runs.signature.LineKey;
+import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;

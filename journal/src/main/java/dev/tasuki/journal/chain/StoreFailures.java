@@ -1,7 +1,7 @@
 package dev.tasuki.journal.chain;
 
-import dev.tasuki.journal.JournalEntry;
-import dev.tasuki.problem.CauseText;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.problem.CauseText;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;

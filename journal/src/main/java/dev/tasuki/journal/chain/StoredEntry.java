@@ -1,9 +1,9 @@
 package dev.tasuki.journal.chain;
 
-import dev.tasuki.journal.JournalEntry;
-import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

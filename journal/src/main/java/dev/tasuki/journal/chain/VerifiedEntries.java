@@ -1,6 +1,6 @@
 package dev.tasuki.journal.chain;
 
-import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.protocol.journal.JournalEntry;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.tasuki.journal.chain;
 
-import dev.tasuki.journal.JournalEntry;
-import dev.tasuki.json.Json;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;

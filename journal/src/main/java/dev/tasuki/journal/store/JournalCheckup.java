@@ -1,15 +1,15 @@
 package dev.tasuki.journal.store;
 
-import dev.tasuki.checkup.Checkup;
-import dev.tasuki.checkup.Diagnosis;
 import dev.tasuki.configuration.JournalSettings;
-import dev.tasuki.configuration.Secrets;
-import dev.tasuki.journal.Journal;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.chain.JournalSegment;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.chain.StoreFailures;
-import dev.tasuki.message.Sentences;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.doctor.Checkup;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.values.message.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -18,18 +18,18 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Whether the journal can be used. Trouble leaves a process ready, so that people can still pause
+ * Whether the journal can be used. A problem leaves a process ready, so that users can still pause
  * and look.
  */
 public final class JournalCheckup implements Checkup {
   private static final String PART = "journal";
-  private final Supplier<Optional<String>> trouble;
+  private final Supplier<Optional<String>> outage;
   private final Supplier<Optional<String>> spool;
   private final Locale language;
 
   private JournalCheckup(
-      Supplier<Optional<String>> trouble, Supplier<Optional<String>> spool, Locale language) {
-    this.trouble = trouble;
+      Supplier<Optional<String>> outage, Supplier<Optional<String>> spool, Locale language) {
+    this.outage = outage;
     this.spool = spool;
     this.language = language;
   }
@@ -37,7 +37,7 @@ public final class JournalCheckup implements Checkup {
   /** Of a running process. */
   public static Checkup of(Journal journal) {
     return new JournalCheckup(
-        () -> journal.trouble().map("the journal cannot be written: %s"::formatted),
+        () -> journal.outage().map("the journal cannot be written: %s"::formatted),
         journal::spoolProblem,
         Locale.ENGLISH);
   }
@@ -84,7 +84,7 @@ public final class JournalCheckup implements Checkup {
   @Override
   public List<Diagnosis> look() {
     Diagnosis store =
-        trouble
+        outage
             .get()
             .map(why -> degraded(PART, why))
             .orElseGet(

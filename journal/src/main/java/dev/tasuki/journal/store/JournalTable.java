@@ -3,7 +3,7 @@ package dev.tasuki.journal.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.configuration.JournalSettings;
-import dev.tasuki.configuration.Secrets;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.JournalStore;
 import java.io.IOException;

@@ -1,23 +1,23 @@
 package dev.tasuki.journal.store;
 
 import dev.tasuki.configuration.JournalSettings;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.journal.Journal;
-import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.chain.JournalRow;
 import dev.tasuki.journal.chain.JournalSearch;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.chain.VerifiedEntries;
-import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.FreezeRecord;
-import dev.tasuki.record.Signed;
-import dev.tasuki.record.SwitchRecord;
-import dev.tasuki.switchboard.OrderReplay;
-import dev.tasuki.switchboard.Switchboard;
-import dev.tasuki.switchboard.SwitchboardCopies;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.runs.pause.OrderReplay;
+import dev.tasuki.runs.pause.Switchboard;
+import dev.tasuki.runs.pause.SwitchboardCopies;
+import dev.tasuki.runs.signed.FreezeRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -77,7 +77,7 @@ public final class JournalledSwitches implements SwitchboardCopies {
   @Override
   public Copy read() {
     // A store that is known to be away would keep the caller for all its time limits.
-    Optional<String> away = journal.trouble();
+    Optional<String> away = journal.outage();
     if (away.isPresent()) {
       throw new RunbookException(
           RunbookError.JOURNAL_UNREACHABLE, "the journal cannot be read: " + away.get());

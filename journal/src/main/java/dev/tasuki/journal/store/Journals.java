@@ -1,18 +1,18 @@
 package dev.tasuki.journal.store;
 
 import dev.tasuki.configuration.JournalSettings;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.installation.Release;
-import dev.tasuki.journal.Journal;
-import dev.tasuki.journal.JournalEntry;
-import dev.tasuki.journal.UsedIds;
+import dev.tasuki.configuration.installation.Release;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.chain.ChainedJournal;
 import dev.tasuki.journal.chain.JournalIds;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.signature.LineKey;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.journal.UsedIds;
+import dev.tasuki.runs.signature.LineKey;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

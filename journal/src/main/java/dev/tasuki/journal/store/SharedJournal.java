@@ -1,12 +1,12 @@
 package dev.tasuki.journal.store;
 
-import dev.tasuki.checkup.Sharing;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.JournalSegment;
 import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.protocol.doctor.Sharing;
+import dev.tasuki.protocol.journal.JournalEntry;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.regex.Matcher;

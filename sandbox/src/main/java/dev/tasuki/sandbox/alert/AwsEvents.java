@@ -1,6 +1,6 @@
 package dev.tasuki.sandbox.alert;
 
-import dev.tasuki.sandbox.aws.AwsStandIn;
+import dev.tasuki.sandbox.aws.FakeAws;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -9,7 +9,7 @@ final class AwsEvents {
   private AwsEvents() {}
 
   static void write(PostWriter post, String usualRegion) {
-    String account = post.labels().getOrDefault("account", AwsStandIn.ACCOUNT);
+    String account = post.labels().getOrDefault("account", FakeAws.ACCOUNT);
     String region = post.labels().getOrDefault("region", usualRegion);
     post.put("/version", "0")
         .put("/id", post.id())

@@ -2,8 +2,8 @@ package dev.tasuki.sandbox.alert;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.json.Json;
-import dev.tasuki.trial.TrialAlert;
+import dev.tasuki.runbook.testing.RunbookTestAlert;
+import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +12,11 @@ import java.util.TreeMap;
 
 /** Writes the JSON of one alert by pointers. The first value at a place counts. */
 final class PostWriter {
-  final TrialAlert alert;
+  final RunbookTestAlert alert;
   final Instant since;
   private final ObjectNode body = Json.mapper().createObjectNode();
 
-  PostWriter(TrialAlert alert, Instant since) {
+  PostWriter(RunbookTestAlert alert, Instant since) {
     this.alert = alert;
     this.since = since;
   }

@@ -1,8 +1,8 @@
 package dev.tasuki.sandbox.alert;
 
-import dev.tasuki.json.Json;
-import dev.tasuki.trial.TrialAlert;
-import dev.tasuki.trigger.AlertSeverity;
+import dev.tasuki.runbook.testing.RunbookTestAlert;
+import dev.tasuki.runbook.trigger.AlertSeverity;
+import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,7 +18,7 @@ public record SourcePost(String integration, String body) {
    *
    * @param region of an alert of AWS that names none
    */
-  public static SourcePost of(TrialAlert alert, Instant since, String region) {
+  public static SourcePost of(RunbookTestAlert alert, Instant since, String region) {
     PostWriter post = new PostWriter(alert, since);
     String integration =
         switch (alert.source()) {

@@ -20,7 +20,7 @@ public final class ClusterController implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(300);
   private static final Duration BOOT = Duration.ofMillis(1500);
 
-  private final AwsStandIn aws;
+  private final FakeAws aws;
   private final KubernetesCluster kubernetes;
   private final String group;
   private final Map<String, String> nodesByInstance = new TreeMap<>();
@@ -33,15 +33,14 @@ public final class ClusterController implements AutoCloseable {
   /** How many changes of AWS the nodes have followed. */
   private int followed;
 
-  private ClusterController(AwsStandIn aws, KubernetesCluster kubernetes, String group) {
+  private ClusterController(FakeAws aws, KubernetesCluster kubernetes, String group) {
     this.aws = aws;
     this.kubernetes = kubernetes;
     this.group = group;
   }
 
   /** Adds the group's instances as nodes that are Ready, and follows the group from then on. */
-  public static ClusterController start(
-      AwsStandIn aws, KubernetesCluster kubernetes, String group) {
+  public static ClusterController start(FakeAws aws, KubernetesCluster kubernetes, String group) {
     ClusterController controller = new ClusterController(aws, kubernetes, group);
     aws.instances(group).forEach(instance -> controller.join(instance, true));
     var _ =

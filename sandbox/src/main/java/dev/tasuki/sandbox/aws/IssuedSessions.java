@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.sandbox.aws.wire.MemberTrees;
 import dev.tasuki.sandbox.aws.wire.WireCall;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Knows whose each access key is, and plays STS where moto does not. Thread-safe. */
+/** Knows whose each access key is, and simulates STS where moto does not. Thread-safe. */
 final class IssuedSessions {
   private static final Pattern ROLE =
       Pattern.compile("arn:([^:]+):iam::([0-9]{12}):role/(?:.*/)?(.+)");
@@ -30,7 +30,7 @@ final class IssuedSessions {
     if (session != null) {
       return session.account();
     }
-    return accessKey.matches("[0-9]{12}") ? accessKey : AwsStandIn.ACCOUNT;
+    return accessKey.matches("[0-9]{12}") ? accessKey : FakeAws.ACCOUNT;
   }
 
   /** Remembers the session, if the answer begins one. */

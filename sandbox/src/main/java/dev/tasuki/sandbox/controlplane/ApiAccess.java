@@ -1,6 +1,6 @@
 package dev.tasuki.sandbox.controlplane;
 
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.tasuki.sandbox.controlplane;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +21,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Plain requests to the API server, as one identity. */
-final class ApiServer {
+public final class ApiServer {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final int CONFLICT = 409;
   private static final int NOT_FOUND = 404;
@@ -29,7 +29,7 @@ final class ApiServer {
   private final ApiAccess access;
   private final HttpClient client;
 
-  ApiServer(ApiAccess access) {
+  public ApiServer(ApiAccess access) {
     this.access = access;
     this.client =
         HttpClient.newBuilder()
@@ -62,7 +62,7 @@ final class ApiServer {
    *
    * @throws IllegalStateException when it was refused
    */
-  JsonNode create(String path, Object object) {
+  public JsonNode create(String path, Object object) {
     return expect(post(path, object), false);
   }
 

@@ -1,9 +1,9 @@
 package dev.tasuki.sandbox.controlplane;
 
-import dev.tasuki.installation.Ports;
-import dev.tasuki.message.ResourceText;
+import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
+import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -135,7 +135,7 @@ final class Components {
             "--root-ca-file=" + certificates(),
             "--use-service-account-credentials=false",
             "--leader-elect=false",
-            // A machine that is busy is not a cluster whose nodes are ill.
+            // A machine that is busy is not a cluster whose nodes are unhealthy.
             "--node-monitor-grace-period=10m",
             "--secure-port=0"));
   }

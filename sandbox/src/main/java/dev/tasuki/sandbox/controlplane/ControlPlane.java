@@ -1,8 +1,8 @@
 package dev.tasuki.sandbox.controlplane;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.Permission;
+import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.process.Await;

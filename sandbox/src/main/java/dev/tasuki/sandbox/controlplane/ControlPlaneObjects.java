@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The objects that a control plane is furnished with. */
-final class ControlPlaneObjects {
+public final class ControlPlaneObjects {
   private static final String RBAC = "rbac.authorization.k8s.io";
 
   private ControlPlaneObjects() {}
@@ -15,7 +15,7 @@ final class ControlPlaneObjects {
     return Manifests.named("v1", "Namespace", name, Map.of());
   }
 
-  /** A node that kwok plays. */
+  /** A node that kwok simulates. */
   static Map<String, Object> node(String name) {
     Map<String, String> labels =
         Map.of("kubernetes.io/hostname", name, "kubernetes.io/os", "linux");
@@ -44,7 +44,7 @@ final class ControlPlaneObjects {
             List.of(Map.of("kind", "ServiceAccount", "name", name, "namespace", namespace))));
   }
 
-  static Map<String, Object> tokenRequest(long seconds) {
+  public static Map<String, Object> tokenRequest(long seconds) {
     return Map.of(
         "apiVersion",
         "authentication.k8s.io/v1",

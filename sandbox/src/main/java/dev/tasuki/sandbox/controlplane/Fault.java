@@ -1,8 +1,8 @@
 package dev.tasuki.sandbox.controlplane;
 
-import dev.tasuki.json.Json;
-import dev.tasuki.sandbox.standin.Content;
-import dev.tasuki.sandbox.standin.LoopbackHttp;
+import dev.tasuki.sandbox.fake.Content;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
+import dev.tasuki.values.json.Json;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -2,14 +2,14 @@ package dev.tasuki.sandbox.controlplane;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.EffectLog;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.EffectLog;
-import dev.tasuki.sandbox.standin.Moment;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 
-/** A real control plane as the cluster of a sandbox; kwok plays its kubelets. */
+/** A real control plane as the cluster of a sandbox; kwok simulates its kubelets. */
 public final class RealCluster implements KubernetesCluster {
   private static final String NODES = "/api/v1/nodes";
 
@@ -60,7 +60,7 @@ public final class RealCluster implements KubernetesCluster {
   }
 
   /** What the catalogue's actions need; no right to change just anything. */
-  static List<Permission.Rbac> permissions() {
+  public static List<Permission.Rbac> permissions() {
     return StandardCatalogue.get().all().stream()
         .flatMap(contract -> contract.permissions().stream())
         .filter(Permission.Rbac.class::isInstance)
@@ -177,7 +177,10 @@ public final class RealCluster implements KubernetesCluster {
     api.create("/apis/apps/v1/namespaces/" + namespace + "/" + resource, whole);
   }
 
-  /** Pods of an ill node count as ill: without that word the budget would keep them for ever. */
+  /**
+   * Pods of an unhealthy node count as unhealthy: without that word the budget would keep them for
+   * ever.
+   */
   @Override
   public void addBudget(ObjectNode budget) {
     String namespace = budget.at("/metadata/namespace").asText();
@@ -199,7 +202,7 @@ public final class RealCluster implements KubernetesCluster {
   @Override
   public void nodeReady(String name, boolean ready) {
     Map<String, Object> annotations = new TreeMap<>();
-    // kwok leaves a node alone that has it, and mends it when it is gone.
+    // kwok leaves a node alone that has it, and fixes it when it is gone.
     annotations.put(ILL, ready ? null : "true");
     api.merge(NODES + "/" + name, Map.of("metadata", Map.of("annotations", annotations)));
     if (!ready) {
@@ -263,7 +266,7 @@ public final class RealCluster implements KubernetesCluster {
 
   /**
    * By TLS and past the proxy: kubectl shows no token to a server that speaks plain HTTP, and what
-   * people change by hand is no effect of a run.
+   * users change by hand is no effect of a run.
    */
   @Override
   public Optional<ForPeople> forPeople(String context) {

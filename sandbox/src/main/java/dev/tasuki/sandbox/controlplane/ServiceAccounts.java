@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.controlplane;
 
-import dev.tasuki.catalogue.ClusterRoles;
 import dev.tasuki.catalogue.Permission;
+import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.sandbox.process.Await;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,24 +1,24 @@
 package dev.tasuki.sandbox.demo;
 
-import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.api.RunPage;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.Messages;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Verdict;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.RunView.Question;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.RunView.Question;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.Effect;
+import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.Effect;
-import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -58,7 +58,7 @@ final class Demo {
 
   /** Runs it and tells whether everything held. */
   boolean play() {
-    String node = sandbox.makeNodeIll();
+    String node = sandbox.makeNodeUnhealthy();
     Evidence evidence = Evidence.before(sandbox, node);
     Barrier barrier = sandbox.kubernetes().hold(KubernetesRequest::eviction, Moment.AFTER_EFFECT);
     long begin = System.nanoTime();

@@ -1,18 +1,18 @@
 package dev.tasuki.sandbox.demo;
 
-import dev.tasuki.installation.Installation;
-import dev.tasuki.message.Messages;
-import dev.tasuki.problem.ErrorText;
+import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.aws.scenario.AwsScenario;
 import dev.tasuki.sandbox.aws.wire.WireModels;
+import dev.tasuki.sandbox.scenario.FailureScenario;
+import dev.tasuki.sandbox.scenario.ScenarioFiles;
+import dev.tasuki.sandbox.scenario.ScenarioSandbox;
 import dev.tasuki.sandbox.tools.ToolsCache;
-import dev.tasuki.sandbox.trouble.Trouble;
-import dev.tasuki.sandbox.trouble.TroubleFiles;
-import dev.tasuki.sandbox.trouble.TroubleSandbox;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.problem.ErrorText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ public final class DemoApplication {
       return usage();
     }
     SandboxOptions.Cluster cluster =
-        rest.contains("--real") ? SandboxOptions.Cluster.REAL : SandboxOptions.Cluster.STAND_IN;
+        rest.contains("--real") ? SandboxOptions.Cluster.REAL : SandboxOptions.Cluster.FAKE;
     return switch (command) {
       case "demo" -> {
         Optional<Keyboard> keyboard =
@@ -172,33 +172,33 @@ public final class DemoApplication {
       SandboxOptions.Cluster cluster,
       Optional<Keyboard> keyboard,
       boolean keep) {
-    if (!TroubleFiles.names().contains(name)) {
+    if (!ScenarioFiles.names().contains(name)) {
       boolean asked = name.equals("list");
       if (!asked) {
         screen.line(messages.text("scenario.unknown", name));
       }
-      TroubleFiles.names()
-          .forEach(known -> screen.line("  " + known + ": " + story(TroubleFiles.read(known))));
+      ScenarioFiles.names()
+          .forEach(known -> screen.line("  " + known + ": " + story(ScenarioFiles.read(known))));
       return asked ? 0 : 2;
     }
-    Trouble written = TroubleFiles.read(name);
+    FailureScenario written = ScenarioFiles.read(name);
     screen.line(messages.text("scenario.banner", story(written), written.runbook()));
     tellWhenStopped();
     SandboxOptions options =
         options(state).on(written.usesCluster() ? SandboxOptions.Cluster.REAL : cluster);
-    try (TroubleSandbox troubles = new TroubleSandbox(options, !written.metrics().isEmpty())) {
-      Trouble trouble = troubles.prepare(name);
-      links(troubles.sandbox());
+    try (ScenarioSandbox scenarios = new ScenarioSandbox(options, !written.metrics().isEmpty())) {
+      FailureScenario scenario = scenarios.prepare(name);
+      links(scenarios.sandbox());
       return end(
-          troubles.sandbox(), new ScenarioDemo(troubles, screen, keyboard).play(trouble), keep);
+          scenarios.sandbox(), new ScenarioDemo(scenarios, screen, keyboard).play(scenario), keep);
     } catch (IOException | IllegalStateException e) {
       screen.line(messages.text("scenario.failed", String.valueOf(e.getMessage()), state));
       return 1;
     }
   }
 
-  private String story(Trouble trouble) {
-    return trouble.story().getOrDefault(messages.language().getLanguage(), "");
+  private String story(FailureScenario scenario) {
+    return scenario.story().getOrDefault(messages.language().getLanguage(), "");
   }
 
   private int end(Sandbox sandbox, boolean held, boolean keep) {

@@ -1,10 +1,10 @@
 package dev.tasuki.sandbox.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.standin.Effect;
+import dev.tasuki.sandbox.fake.Effect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * What the stand-ins saw, compared with what should have happened, each change once.
+ * What the fakes saw, compared with what should have happened, each change once.
  *
- * @param node that was ill
+ * @param node that was unhealthy
  * @param instance behind it
  * @param pods that were to be evicted, as {@code namespace/name}
  */

@@ -1,11 +1,11 @@
 package dev.tasuki.sandbox.demo;
 
-import dev.tasuki.api.RunPage;
-import dev.tasuki.run.RunText;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.RunView.Question;
-import dev.tasuki.run.StepView;
-import dev.tasuki.run.TerminalText;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.view.RunText;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.TerminalText;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package dev.tasuki.sandbox.demo;
 
-import dev.tasuki.run.TerminalText;
+import dev.tasuki.runs.view.TerminalText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,39 +1,39 @@
 package dev.tasuki.sandbox.demo;
 
-import dev.tasuki.api.RunPage;
-import dev.tasuki.message.Messages;
+import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.record.Mode;
 import dev.tasuki.sandbox.Sandbox;
-import dev.tasuki.sandbox.trouble.PlayedTrouble;
-import dev.tasuki.sandbox.trouble.Trouble;
-import dev.tasuki.sandbox.trouble.TroubleAudience;
-import dev.tasuki.sandbox.trouble.TroubleSandbox;
+import dev.tasuki.sandbox.scenario.FailureScenario;
+import dev.tasuki.sandbox.scenario.FinishedScenario;
+import dev.tasuki.sandbox.scenario.ScenarioAudience;
+import dev.tasuki.sandbox.scenario.ScenarioSandbox;
+import dev.tasuki.values.message.Messages;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Shows a trouble of {@code --scenario} while it is played. */
-final class ScenarioDemo implements TroubleAudience {
-  private final TroubleSandbox troubles;
+/** Shows a scenario of {@code --scenario} while it is run. */
+final class ScenarioDemo implements ScenarioAudience {
+  private final ScenarioSandbox scenarios;
   private final Screen screen;
   private final Messages messages;
   private final Optional<Keyboard> keyboard;
   private LiveView view;
   private String shown = "";
 
-  ScenarioDemo(TroubleSandbox troubles, Screen screen, Optional<Keyboard> keyboard) {
-    this.troubles = troubles;
+  ScenarioDemo(ScenarioSandbox scenarios, Screen screen, Optional<Keyboard> keyboard) {
+    this.scenarios = scenarios;
     this.screen = screen;
     this.messages = screen.messages();
     this.keyboard = keyboard;
     this.view = new LiveView(screen);
   }
 
-  /** Plays it and tells whether everything held. */
-  boolean play(Trouble trouble) {
+  /** Runs it and tells whether everything held. */
+  boolean play(FailureScenario scenario) {
     screen.line(messages.text("arranges"));
-    PlayedTrouble played = troubles.play(trouble, this);
+    FinishedScenario played = scenarios.play(scenario, this);
     screen.line("");
     if (!screen.live() && !played.broken().isEmpty()) {
       screen.line(screen.runText().render(played.end(), List.of(), Instant.now()));
@@ -60,7 +60,7 @@ final class ScenarioDemo implements TroubleAudience {
       shown = page.view().id();
       view = new LiveView(screen);
       if (attends() && page.view().mode() == Mode.EXECUTE) {
-        Sandbox sandbox = troubles.sandbox();
+        Sandbox sandbox = scenarios.sandbox();
         screen.line(
             messages.text(
                 "answer.gates", sandbox.slack().url(), Demo.approveCommand(sandbox, shown)));

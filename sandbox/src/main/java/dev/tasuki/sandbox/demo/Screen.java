@@ -1,9 +1,9 @@
 package dev.tasuki.sandbox.demo;
 
-import dev.tasuki.installation.CommandName;
-import dev.tasuki.message.Messages;
-import dev.tasuki.message.TerminalLanguage;
-import dev.tasuki.run.RunText;
+import dev.tasuki.configuration.installation.CommandName;
+import dev.tasuki.runs.view.RunText;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.TerminalLanguage;
 import java.io.Console;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.demo;
 
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.StepView;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepView;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -3,7 +3,7 @@
  * killed on the way.
  *
  * <p>Enter by {@link dev.tasuki.sandbox.demo.DemoApplication}. What it counts it counts at the
- * stand-ins.
+ * fakes.
  */
 @NullMarked
 package dev.tasuki.sandbox.demo;

@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.kubernetes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 
 /** A refusal, as the API server words it. */
 final class ApiStatus extends RuntimeException {

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.stream.StreamSupport;
 
-/** Reads what the stand-in needs of any object. */
+/** Reads what the fake needs of any object. */
 final class Fields {
   private Fields() {}
 

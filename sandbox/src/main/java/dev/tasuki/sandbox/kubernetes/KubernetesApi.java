@@ -2,12 +2,12 @@ package dev.tasuki.sandbox.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.json.Json;
-import dev.tasuki.sandbox.standin.LoopbackHttp;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
+import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.SortedMap;
 
-/** One request to the objects, one answer. Not thread-safe: the stand-in calls under its lock. */
+/** One request to the objects, one answer. Not thread-safe: the fake calls under its lock. */
 final class KubernetesApi {
   private final ObjectStore store;
   private final EvictionEndpoint evictions;

@@ -2,16 +2,16 @@ package dev.tasuki.sandbox.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.sandbox.standin.Barrier;
-import dev.tasuki.sandbox.standin.EffectLog;
-import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.sandbox.fake.Barrier;
+import dev.tasuki.sandbox.fake.EffectLog;
+import dev.tasuki.sandbox.fake.Moment;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The cluster of a sandbox: it can be furnished, its nodes can be made ill, every change that
+ * The cluster of a sandbox: it can be furnished, its nodes can be made unhealthy, every change that
  * somebody asks of its API is recorded, and any request can be held.
  */
 public interface KubernetesCluster extends AutoCloseable {

@@ -1,6 +1,6 @@
 package dev.tasuki.sandbox.kubernetes;
 
-import dev.tasuki.sandbox.standin.LoopbackHttp;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;

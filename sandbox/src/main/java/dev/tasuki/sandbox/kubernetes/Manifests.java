@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.kubernetes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -57,7 +57,7 @@ public final class Manifests {
                 : "container runtime network not ready: cni plugin not initialized");
   }
 
-  /** A Deployment's ReplicaSet; the stand-in keeps the Deployment itself out of it. */
+  /** A Deployment's ReplicaSet; the fake keeps the Deployment itself out of it. */
   public static ObjectNode replicaSet(String namespace, String name, int replicas) {
     return set(namespace, name, replicas);
   }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The objects, by resource and key. Not thread-safe: callers hold the stand-in's lock, and whoever
+ * The objects, by resource and key. Not thread-safe: callers hold the fake's lock, and whoever
  * changes an object stores it again.
  */
 final class ObjectStore {

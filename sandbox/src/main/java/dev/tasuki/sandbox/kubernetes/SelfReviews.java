@@ -2,8 +2,8 @@ package dev.tasuki.sandbox.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.json.Json;
-import dev.tasuki.sandbox.standin.LoopbackHttp;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
+import dev.tasuki.values.json.Json;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.process;
 
-import dev.tasuki.installation.Installation;
-import dev.tasuki.installation.Program;
+import dev.tasuki.configuration.installation.Installation;
+import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import java.nio.file.Path;

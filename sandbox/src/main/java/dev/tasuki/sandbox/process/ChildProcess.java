@@ -48,7 +48,7 @@ public final class ChildProcess implements AutoCloseable {
   /**
    * What to start.
    *
-   * @param name for people
+   * @param name for users
    * @param environment in addition to this process's own
    * @param log file that output is appended to
    */

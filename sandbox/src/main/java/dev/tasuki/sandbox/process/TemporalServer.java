@@ -1,6 +1,6 @@
 package dev.tasuki.sandbox.process;
 
-import dev.tasuki.run.RunAttribute;
+import dev.tasuki.runs.view.RunAttribute;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

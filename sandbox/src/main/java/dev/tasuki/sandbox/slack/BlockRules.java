@@ -12,7 +12,7 @@ final class BlockRules {
   private static final int BLOCKS_OF_MESSAGE = 50;
   private static final int BLOCKS_OF_VIEW = 100;
 
-  /** Slack documents no number; people report about this one. */
+  /** Slack documents no number; users report about this one. */
   private static final int CHARACTERS_OF_MESSAGE = 13_000;
 
   private final List<String> complaints = new ArrayList<>();

@@ -1,6 +1,6 @@
 package dev.tasuki.sandbox.slack;
 
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The page's HTML. Everything that comes from a message goes through {@link Markup}. */
-final class ChannelPage {
+public final class ChannelPage {
   String shell(List<SlackUser> users) {
     StringBuilder options = new StringBuilder();
     for (SlackUser user : users) {
@@ -36,7 +36,7 @@ final class ChannelPage {
         .formatted(options);
   }
 
-  String channel(List<ChannelMessage> messages) {
+  public String channel(List<ChannelMessage> messages) {
     return channel(messages, List.of());
   }
 

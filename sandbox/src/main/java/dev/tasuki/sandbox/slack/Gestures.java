@@ -1,10 +1,10 @@
 package dev.tasuki.sandbox.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.json.Json;
 import dev.tasuki.sandbox.process.Await;
-import dev.tasuki.sandbox.slack.SlackStandIn.Answer;
-import dev.tasuki.slackapp.SlackApp;
+import dev.tasuki.sandbox.slack.FakeSlack.Answer;
+import dev.tasuki.slack.app.SlackApp;
+import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,14 +18,14 @@ public final class Gestures {
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  private final SlackStandIn slack;
+  private final FakeSlack slack;
   private final Workspace workspace;
   private final Sender sender;
 
   /** Who a payload says that it is from, and how it is signed. */
   record Sender(SlackUser user, String team, String app, Signing signing, String channel) {}
 
-  Gestures(SlackStandIn slack, Workspace workspace, Sender sender) {
+  Gestures(FakeSlack slack, Workspace workspace, Sender sender) {
     this.slack = slack;
     this.workspace = workspace;
     this.sender = sender;

@@ -2,7 +2,7 @@ package dev.tasuki.sandbox.slack;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Slack's markup as HTML. Escapes first, so that nothing of a message can be a tag. */
-final class Markup {
+public final class Markup {
   /** What Slack takes as its own stands in brackets that are not escaped. */
   private static final Pattern CONTROL = Pattern.compile("<([^<>]{0,3000})>");
 
@@ -23,7 +23,7 @@ final class Markup {
 
   private Markup() {}
 
-  static String escape(String text) {
+  public static String escape(String text) {
     return brackets(text.replace("&", "&amp;"));
   }
 
@@ -61,7 +61,7 @@ final class Markup {
     if (link.matches()) {
       return link(link.group(1), plain(link.group(2)));
     }
-    // What would reach people has to be seen here.
+    // What would reach users has to be seen here.
     return content.matches("@[A-Z0-9]+")
         ? mention(content.substring(1))
         : "<mark>" + plain("<" + content + ">") + "</mark>";

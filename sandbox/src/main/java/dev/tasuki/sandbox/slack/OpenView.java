@@ -2,8 +2,8 @@ package dev.tasuki.sandbox.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.blockkit.InputElement;
-import dev.tasuki.json.Json;
+import dev.tasuki.slack.blockkit.InputElement;
+import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

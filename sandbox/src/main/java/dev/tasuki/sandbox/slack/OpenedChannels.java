@@ -18,7 +18,7 @@ final class OpenedChannels {
   private static final String APP = "U0TASUKI";
   private static final int LONGEST_TOPIC = 250;
 
-  private final SlackStandIn.Options options;
+  private final FakeSlack.Options options;
   private final Map<String, Opened> channels = new LinkedHashMap<>();
 
   private record Opened(Map<String, Object> json, Set<String> members, Workspace messages) {
@@ -27,7 +27,7 @@ final class OpenedChannels {
     }
   }
 
-  OpenedChannels(SlackStandIn.Options options) {
+  OpenedChannels(FakeSlack.Options options) {
     this.options = options;
   }
 

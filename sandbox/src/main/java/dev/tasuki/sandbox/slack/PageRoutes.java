@@ -1,10 +1,10 @@
 package dev.tasuki.sandbox.slack;
 
-import dev.tasuki.json.Json;
-import dev.tasuki.message.ResourceText;
-import dev.tasuki.sandbox.standin.Content;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Request;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
+import dev.tasuki.sandbox.fake.Content;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ResourceText;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,13 +19,13 @@ final class PageRoutes {
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'";
 
-  private final SlackStandIn standIn;
-  private final SlackStandIn.Options options;
+  private final FakeSlack fake;
+  private final FakeSlack.Options options;
   private final Workspace workspace;
   private final ChannelPage page = new ChannelPage();
 
-  PageRoutes(SlackStandIn standIn, SlackStandIn.Options options, Workspace workspace) {
-    this.standIn = standIn;
+  PageRoutes(FakeSlack fake, FakeSlack.Options options, Workspace workspace) {
+    this.fake = fake;
     this.options = options;
     this.workspace = workspace;
   }
@@ -50,7 +50,7 @@ final class PageRoutes {
     if (options.users().stream().noneMatch(u -> u.id().equals(user))) {
       return Response.text(400, "there is no such user");
     }
-    Gestures person = standIn.as(user);
+    Gestures person = fake.as(user);
     UnaryOperator<String> given = key -> JsonTrees.text(in.get(key));
     return switch (path) {
       case "/page/state" -> state(user, in);
@@ -59,11 +59,11 @@ final class PageRoutes {
               given.apply("message").isEmpty()
                   ? person.clickInWindow(given.apply("action"), given.apply("value"))
                   : person.click(
-                      standIn.message(user, given.apply("message")),
+                      fake.message(user, given.apply("message")),
                       given.apply("action"),
                       given.apply("value")));
       case "/page/about" ->
-          done(person.shortcut(WebApi.json(standIn.message(user, given.apply("message")), false)));
+          done(person.shortcut(WebApi.json(fake.message(user, given.apply("message")), false)));
       case "/page/fill" -> {
         person.fill(
             given.apply("field"),
@@ -73,12 +73,12 @@ final class PageRoutes {
       case "/page/choices" ->
           Response.json(200, person.choices(given.apply("field"), given.apply("typed")));
       case "/page/locale" -> {
-        standIn.directory().set(user, "locale", given.apply("locale"));
+        fake.directory().set(user, "locale", given.apply("locale"));
         yield Response.json(200, Map.of());
       }
       case "/page/submit" -> done(person.submit());
       case "/page/cancel" -> {
-        standIn.cancel(user);
+        fake.cancel(user);
         yield Response.json(200, Map.of());
       }
       case "/page/command" -> done(person.in(shown(user, in)).command(given.apply("text")));
@@ -93,8 +93,8 @@ final class PageRoutes {
     List<EphemeralMessage> told = workspace.ephemerals(user);
     Map<String, Object> answer = new LinkedHashMap<>();
     answer.put("version", version);
-    answer.put("channel", page.channel(standIn.messages(shown(user, in)), told));
-    answer.put("channels", standIn.channels(user));
+    answer.put("channel", page.channel(fake.messages(shown(user, in)), told));
+    answer.put("channels", fake.channels(user));
     answer.put("shown", shown(user, in));
     answer.put("modalId", modal.map(open -> open.id() + ":" + open.revision()).orElse(""));
     answer.put("modal", modal.map(page::modal).orElse(""));
@@ -104,10 +104,10 @@ final class PageRoutes {
   /** The channel that the page asks for, if the user can open it. */
   private String shown(String user, Map<String, Object> in) {
     String asked = JsonTrees.text(in.get("channel"));
-    return standIn.channels(user).containsKey(asked) ? asked : options.channel();
+    return fake.channels(user).containsKey(asked) ? asked : options.channel();
   }
 
-  private static Response done(SlackStandIn.Answer answer) {
+  private static Response done(FakeSlack.Answer answer) {
     return Response.json(200, answer);
   }
 

@@ -12,7 +12,7 @@ public final class SlackDirectory {
   private final Map<String, Map<String, Object>> users = new HashMap<>();
   private final Map<String, List<String>> groups = new TreeMap<>();
 
-  SlackDirectory(SlackStandIn.Options options) {
+  SlackDirectory(FakeSlack.Options options) {
     options
         .users()
         .forEach(

@@ -1,29 +1,29 @@
 package dev.tasuki.sandbox.slack;
 
-import dev.tasuki.sandbox.standin.Barriers;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Request;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
-import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.sandbox.fake.Barriers;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
+import dev.tasuki.sandbox.fake.Moment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The HTTP side of the stand-in: the Web API, response URLs, and the page. */
+/** The HTTP side of the fake: the Web API, response URLs, and the page. */
 final class SlackServer {
 
   private final String token;
   private final Workspace workspace;
   private final WebApi api;
   private final Barriers<String> barriers;
-  private final SlackStandIn standIn;
+  private final FakeSlack fake;
   private final Scopes scopes;
   private final PageRoutes page;
 
   SlackServer(
-      SlackStandIn standIn,
-      SlackStandIn.Options options,
+      FakeSlack fake,
+      FakeSlack.Options options,
       Workspace workspace,
       WebApi api,
       Barriers<String> barriers,
@@ -32,9 +32,9 @@ final class SlackServer {
     this.workspace = workspace;
     this.api = api;
     this.barriers = barriers;
-    this.standIn = standIn;
+    this.fake = fake;
     this.scopes = scopes;
-    this.page = new PageRoutes(standIn, options, workspace);
+    this.page = new PageRoutes(fake, options, workspace);
   }
 
   Optional<Response> answer(Request request) throws InterruptedException {
@@ -56,8 +56,7 @@ final class SlackServer {
     if (!barriers.pass(method, Moment.BEFORE_EFFECT)) {
       return Optional.empty();
     }
-    Optional<SlackFaults.Fault> fault =
-        standIn.faults().take(method, in.getOrDefault("channel", ""));
+    Optional<SlackFaults.Fault> fault = fake.faults().take(method, in.getOrDefault("channel", ""));
     Response reply;
     if (fault.isPresent()) {
       workspace.record(new SlackCall(method, in, fault.get().word()));
@@ -77,18 +76,18 @@ final class SlackServer {
         throw new WebApi.Refusal("not_authed");
       }
       boolean connects = method.equals("apps.connections.open");
-      if (!shown.equals(connects ? standIn.appToken() : token)) {
+      if (!shown.equals(connects ? fake.appToken() : token)) {
         throw new WebApi.Refusal("invalid_auth");
       }
       Optional<String> lacking =
           scopes.lacking(
               method,
-              WebApi.flag(in, "is_private") || standIn.isPrivate(in.getOrDefault("channel", "")));
+              WebApi.flag(in, "is_private") || fake.isPrivate(in.getOrDefault("channel", "")));
       if (lacking.isPresent()) {
         return unscoped(method, in, lacking.get());
       }
       Map<String, Object> answer =
-          connects ? WebApi.ok("url", standIn.socket().url()) : api.call(method, in);
+          connects ? WebApi.ok("url", fake.socket().url()) : api.call(method, in);
       workspace.record(new SlackCall(method, in, ""));
       return Response.json(200, answer).with("X-OAuth-Scopes", scopes.text());
     } catch (WebApi.Refusal e) {

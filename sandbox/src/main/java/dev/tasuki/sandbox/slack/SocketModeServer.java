@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import org.java_websocket.server.WebSocketServer;
 public final class SocketModeServer {
   private final String ticket = "/" + UUID.randomUUID();
   private final CompletableFuture<Integer> port = new CompletableFuture<>();
-  private final Map<String, CompletableFuture<SlackStandIn.Answer>> waiting =
+  private final Map<String, CompletableFuture<FakeSlack.Answer>> waiting =
       new ConcurrentHashMap<>();
   private final List<WebSocket> connections = new CopyOnWriteArrayList<>();
   private Optional<Listener> listener = Optional.empty();
@@ -49,9 +49,9 @@ public final class SocketModeServer {
     return "ws://127.0.0.1:" + port.join() + ticket;
   }
 
-  SlackStandIn.Answer send(String type, Object payload, Duration patience) {
+  FakeSlack.Answer send(String type, Object payload, Duration patience) {
     String id = UUID.randomUUID().toString();
-    CompletableFuture<SlackStandIn.Answer> answer = new CompletableFuture<>();
+    CompletableFuture<FakeSlack.Answer> answer = new CompletableFuture<>();
     waiting.put(id, answer);
     connections.stream()
         .filter(WebSocket::isOpen)
@@ -72,7 +72,7 @@ public final class SocketModeServer {
     try {
       return answer
           .completeOnTimeout(
-              new SlackStandIn.Answer(0, "no acknowledgement"),
+              new FakeSlack.Answer(0, "no acknowledgement"),
               patience.toMillis(),
               TimeUnit.MILLISECONDS)
           .join();
@@ -116,8 +116,7 @@ public final class SocketModeServer {
       JsonNode ack = Json.read(text, JsonNode.class);
       Optional.ofNullable(waiting.get(ack.path("envelope_id").asText()))
           .ifPresent(
-              answer ->
-                  answer.complete(new SlackStandIn.Answer(200, ack.path("payload").toString())));
+              answer -> answer.complete(new FakeSlack.Answer(200, ack.path("payload").toString())));
     }
 
     @Override

@@ -31,7 +31,7 @@ final class StarterCalls {
     this.clock = clock;
   }
 
-  SlackStandIn.Answer post(
+  FakeSlack.Answer post(
       URI url, SequencedMap<String, String> form, Signing signing, Duration patience)
       throws InterruptedException {
     String body = form.entrySet().stream().map(StarterCalls::pair).collect(Collectors.joining("&"));
@@ -46,9 +46,9 @@ final class StarterCalls {
     try {
       HttpResponse<String> answer =
           http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-      return new SlackStandIn.Answer(answer.statusCode(), answer.body());
+      return new FakeSlack.Answer(answer.statusCode(), answer.body());
     } catch (IOException e) {
-      return new SlackStandIn.Answer(0, "no answer: " + e.getMessage());
+      return new FakeSlack.Answer(0, "no answer: " + e.getMessage());
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.systems;
 
-import dev.tasuki.sandbox.standin.Content;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
+import dev.tasuki.sandbox.fake.Content;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** How many requests the played systems take in a minute, and how each says that it is enough. */
+/**
+ * How many requests the simulated systems take in a minute, and how each says that it is enough.
+ */
 final class RateLimits {
   private static final Duration WINDOW = Duration.ofMinutes(1);
   private static final String RETRY_AFTER = "Retry-After";
@@ -43,7 +45,7 @@ final class RateLimits {
   }
 
   /** Counts the request; the refusal if it is one too many. */
-  Optional<Response> refusal(PlayedRequest request) {
+  Optional<Response> refusal(ReceivedRequest request) {
     return ALL.stream()
         .filter(limit -> limit.system().equals(request.system()) && request.is(limit.requests()))
         .findFirst()

@@ -1,9 +1,9 @@
 package dev.tasuki.sandbox.tools;
 
-import dev.tasuki.installation.UserFolder;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.Messages;
+import dev.tasuki.configuration.installation.UserFolder;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

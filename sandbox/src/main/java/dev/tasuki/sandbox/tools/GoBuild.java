@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.tools;
 
-import dev.tasuki.message.Messages;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

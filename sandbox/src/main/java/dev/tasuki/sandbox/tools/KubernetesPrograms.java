@@ -7,7 +7,7 @@ import java.util.Objects;
 /**
  * Where the programs of a Kubernetes control plane are.
  *
- * @param kwok plays the kubelets
+ * @param kwok simulates the kubelets
  * @param kubectl to compare with
  */
 public record KubernetesPrograms(

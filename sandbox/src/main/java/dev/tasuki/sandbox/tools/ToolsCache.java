@@ -1,8 +1,8 @@
 package dev.tasuki.sandbox.tools;
 
-import dev.tasuki.message.Messages;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Messages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.sandbox.aws.scenario.AwsScenario;
-import dev.tasuki.sandbox.aws.scenario.ScenarioPlayer;
-import dev.tasuki.yaml.SourceText;
+import dev.tasuki.sandbox.aws.scenario.ScenarioSimulator;
+import dev.tasuki.values.yaml.SourceText;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,7 +54,7 @@ class AwsScenarioTest {
   @Test
   void statesMoveOnWithTimeAlsoWhileNobodyLooks() {
     AtomicLong seconds = new AtomicLong();
-    ScenarioPlayer player = new ScenarioPlayer(() -> Instant.ofEpochSecond(seconds.get()));
+    ScenarioSimulator player = new ScenarioSimulator(() -> Instant.ofEpochSecond(seconds.get()));
     String yaml =
         """
         setup: [{operation: ec2:CreateVolume}]
@@ -79,6 +79,6 @@ class AwsScenarioTest {
   }
 
   private static AwsScenario read(String yaml, Locale language) {
-    return AwsScenario.read(new SourceText("aws.yaml", yaml), AwsStandIns.models(), language);
+    return AwsScenario.read(new SourceText("aws.yaml", yaml), FakeAwsSetup.models(), language);
   }
 }

@@ -4,13 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.aws.call.AwsAccess.AwsGrant;
+import dev.tasuki.activities.aws.call.AwsAnswer;
+import dev.tasuki.activities.aws.call.AwsCall;
+import dev.tasuki.activities.aws.sdk.SdkCalls;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.ActionCall;
-import dev.tasuki.aws.call.AwsAccess.AwsGrant;
-import dev.tasuki.aws.call.AwsAnswer;
-import dev.tasuki.aws.call.AwsCall;
-import dev.tasuki.aws.sdk.SdkCalls;
-import dev.tasuki.catalogue.AnswerCompletion;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.aws.CallAws;
 import dev.tasuki.catalogue.aws.operation.AwsOperation;
@@ -18,8 +17,9 @@ import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.operation.AwsShape;
 import dev.tasuki.catalogue.aws.operation.AwsShape.Member;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.ShortText;
+import dev.tasuki.catalogue.value.AnswerCompletion;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortText;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
 /**
  * Three descriptions of each operation agree: the catalogue's makes the parameters, the SDK's sends
- * them, and botocore's, in the stand-in, reads them and answers. The sample is a few services with
+ * them, and botocore's, in the fake, reads them and answers. The sample is a few services with
  * different protocols; {@code -Pkill-matrix} walks all.
  */
 final class EveryOperationIT {
@@ -51,7 +51,7 @@ final class EveryOperationIT {
   private static final String SENT =
       "MD5OfMessageBody: 1a79a4d60de6718e8e5b326e338ae533, MD5OfMessageAttributes: f473a8b7652ecd601a939638db727a34";
 
-  /** What the stand-in cannot make up: checksums, and a token of a page that nothing follows. */
+  /** What the fake cannot make up: checksums, and a token of a page that nothing follows. */
   private static final Map<String, String> GIVEN =
       Map.of(
           "s3:ListObjects",
@@ -63,7 +63,7 @@ final class EveryOperationIT {
           "sqs:ReceiveMessage",
           "{ Messages: [{ MD5OfBody: 1cb251ec0d568de6a929b520c4aed8d1, MD5OfMessageAttributes: af9f4e2fef26d93bb9280986cebce944 }] }");
 
-  @AutoClose private static final AwsStandIn AWS = AwsStandIns.alone();
+  @AutoClose private static final FakeAws AWS = FakeAwsSetup.alone();
   private static final AtomicInteger WALKED = new AtomicInteger();
 
   /** Each request is of another account, so that none waits for its turn. */
@@ -179,7 +179,7 @@ final class EveryOperationIT {
         missing.add(path + "*");
       }
       items.forEach(item -> findMissing(service, shape.element().shape(), item, path, missing));
-      // The stand-in leaves a structure empty inside itself.
+      // The fake leaves a structure empty inside itself.
     } else if (value instanceof Map<?, ?> fields && (path.isEmpty() || !fields.isEmpty())) {
       for (Member member : shape.members()) {
         Object field = fields.get(member.name());

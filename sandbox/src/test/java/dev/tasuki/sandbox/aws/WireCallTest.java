@@ -19,7 +19,7 @@ class WireCallTest {
           "s3:GetBucketNotification",
           "s3:PutBucketNotification");
 
-  private final WireModels models = AwsStandIns.models();
+  private final WireModels models = FakeAwsSetup.models();
 
   @ParameterizedTest
   @ValueSource(strings = {"ec2", "rds", "sns", "dynamodb", "eks", "apigateway", "s3", "route53"})
@@ -31,9 +31,8 @@ class WireCallTest {
             name -> {
               WireOperation operation = models.operation(name).orElseThrow();
               WireCall call =
-                  WireCall.of(
-                      operation, operation.input().madeUp(), AwsStandIn.ACCOUNT, "eu-west-1");
-              assertThat(new IncomingRequest(models, call.request()).call(AwsStandIn.ACCOUNT))
+                  WireCall.of(operation, operation.input().madeUp(), FakeAws.ACCOUNT, "eu-west-1");
+              assertThat(new IncomingRequest(models, call.request()).call(FakeAws.ACCOUNT))
                   .contains(call);
               assertThat(call.members(call.answer(operation.output().madeUp())))
                   .isEqualTo(operation.output().madeUp());

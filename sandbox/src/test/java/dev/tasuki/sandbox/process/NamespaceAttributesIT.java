@@ -3,10 +3,10 @@ package dev.tasuki.sandbox.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.installation.Ports;
-import dev.tasuki.run.RunAttribute;
+import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.runs.view.RunAttribute;
 import dev.tasuki.sandbox.tools.ToolsCache;
-import dev.tasuki.workflow.NamespaceAttributes;
+import dev.tasuki.workflows.namespace.NamespaceAttributes;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.IndexedValueType;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import dev.tasuki.slackapp.SlackMethod;
+import dev.tasuki.slack.app.SlackMethod;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -21,8 +21,8 @@ class AppScopesTest {
         new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages(
-                "dev.tasuki.slack",
-                "dev.tasuki.activity",
+                "dev.tasuki.activities.slack",
+                "dev.tasuki.activities.dispatch",
                 "dev.tasuki.worker",
                 "dev.tasuki.starter");
     List<String> called =

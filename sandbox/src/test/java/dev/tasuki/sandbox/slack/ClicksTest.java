@@ -2,8 +2,8 @@ package dev.tasuki.sandbox.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.record.QuestionReference;
-import dev.tasuki.record.Verdict;
+import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.signed.Verdict;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.TreeMap;
@@ -25,8 +25,8 @@ class ClicksTest {
     fixture.announce(Views.asking(Instant.now(), "Replace n1?", 1), new TreeMap<>());
   }
 
-  private SlackStandIn.Answer approve(String user) throws InterruptedException {
-    return fixture.slack.clickAs(user, fixture.question().ts(), QuestionReference.APPROVE);
+  private FakeSlack.Answer approve(String user) throws InterruptedException {
+    return fixture.slack.clickAs(user, fixture.question().ts(), ApprovalReference.APPROVE);
   }
 
   @Test
@@ -64,7 +64,7 @@ class ClicksTest {
   @Test
   void aliceOfAnotherWorkspaceIsNotAlice() throws Exception {
     fixture.slack.clickFrom(
-        "T0OTHER", SlackFixture.ALICE, fixture.question().ts(), QuestionReference.APPROVE);
+        "T0OTHER", SlackFixture.ALICE, fixture.question().ts(), ApprovalReference.APPROVE);
     assertThat(fixture.told(SlackFixture.ALICE, 1)).contains("T0OTHER");
     assertThat(fixture.service.counted).isEmpty();
   }
@@ -74,7 +74,7 @@ class ClicksTest {
   void aBadOrOldSignatureChangesNothingAndThePersonSeesWhy(Signing signing) throws Exception {
     var answer =
         fixture.slack.clickAs(
-            SlackFixture.ALICE, fixture.question().ts(), QuestionReference.APPROVE, signing);
+            SlackFixture.ALICE, fixture.question().ts(), ApprovalReference.APPROVE, signing);
     assertThat(answer.status()).isEqualTo(401);
     assertThat(fixture.told(SlackFixture.ALICE, 1)).contains("nothing was changed");
     assertThat(fixture.service.counted).isEmpty();
@@ -84,7 +84,7 @@ class ClicksTest {
   void aDenialAsksForItsReasonAndCarriesIt() throws Exception {
     var ts = fixture.question().ts();
     var answer =
-        fixture.slack.submitDeny(SlackFixture.ALICE, ts, QuestionReference.DENY, "not tonight");
+        fixture.slack.submitDeny(SlackFixture.ALICE, ts, ApprovalReference.DENY, "not tonight");
     assertThat(answer.status()).isEqualTo(200);
     fixture.told(SlackFixture.ALICE, 1);
     assertThat(fixture.service.counted)
@@ -100,7 +100,7 @@ class ClicksTest {
   @Test
   void aDenialWithoutReasonStaysOpen() throws Exception {
     var ts = fixture.question().ts();
-    fixture.slack.submitDeny(SlackFixture.ALICE, ts, QuestionReference.DENY, "  ");
+    fixture.slack.submitDeny(SlackFixture.ALICE, ts, ApprovalReference.DENY, "  ");
     fixture.slack.as(SlackFixture.ALICE).awaitWindow("a denial needs a reason");
     assertThat(fixture.slack.modal(SlackFixture.ALICE)).isPresent();
     assertThat(fixture.service.counted).isEmpty();

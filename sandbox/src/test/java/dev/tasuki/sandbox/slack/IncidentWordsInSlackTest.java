@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.incident.IncidentCommand;
-import dev.tasuki.incident.IncidentOpening;
-import dev.tasuki.incident.rule.IncidentSeverity;
-import dev.tasuki.incidentmessage.IncidentButtons;
-import dev.tasuki.json.Json;
+import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentOpening;
+import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.slack.incident.IncidentButtons;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -7,10 +7,10 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 
 /** A clock that stands still until it is moved. */
-final class MovedClock extends Clock {
+public final class MovedClock extends Clock {
   private volatile Instant now = Instant.now();
 
-  synchronized void move(Duration time) {
+  public synchronized void move(Duration time) {
     now = now.plus(time);
   }
 

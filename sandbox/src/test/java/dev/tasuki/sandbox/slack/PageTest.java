@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class PageTest {
   private static HttpResponse<String> send(
-      SlackStandIn slack, HttpRequest.Builder request, String path) throws Exception {
+      FakeSlack slack, HttpRequest.Builder request, String path) throws Exception {
     URI uri = slack.url().resolve(path);
     try (HttpClient http = HttpClient.newHttpClient()) {
       return http.send(request.uri(uri).build(), BodyHandlers.ofString());

@@ -1,17 +1,17 @@
 package dev.tasuki.sandbox.slack;
 
-import dev.tasuki.attempt.IncidentAccess;
 import dev.tasuki.attempt.RunReference;
-import dev.tasuki.incident.IncidentCommand;
-import dev.tasuki.incident.IncidentIds;
-import dev.tasuki.incident.IncidentOpening;
-import dev.tasuki.incident.IncidentPhase;
-import dev.tasuki.incident.IncidentRun;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.incident.rule.IncidentRules;
-import dev.tasuki.incident.rule.IncidentSeverity;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
+import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentIds;
+import dev.tasuki.incidents.model.IncidentOpening;
+import dev.tasuki.incidents.model.IncidentPhase;
+import dev.tasuki.incidents.model.IncidentRun;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.rule.IncidentRules;
+import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.protocol.incident.IncidentAccess;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.slack.dialog.IncidentService;
 import java.time.Instant;
 import java.util.List;
@@ -20,19 +20,19 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** One incident that stands as a test says, and records what it is told. */
-final class RecordingIncidents implements IncidentService, IncidentAccess {
-  static final String ID = "INC-2026-0142";
+public final class RecordingIncidents implements IncidentService, IncidentAccess {
+  public static final String ID = "INC-2026-0142";
 
   final List<IncidentCommand> told = new CopyOnWriteArrayList<>();
   final List<IncidentOpening> opened = new CopyOnWriteArrayList<>();
   private final Instant at = Instant.now();
-  volatile String title = "Checkout fails";
-  volatile String restrictedTo = "";
-  volatile String channel = "";
-  volatile List<IncidentRun> runs = List.of();
+  public volatile String title = "Checkout fails";
+  public volatile String restrictedTo = "";
+  public volatile String channel = "";
+  public volatile List<IncidentRun> runs = List.of();
 
   /** With one of each thing that a command can be about. */
-  IncidentView view() {
+  public IncidentView view() {
     IncidentSeverity severity = IncidentSeverity.SEV2;
     IncidentRules rules = IncidentRules.DEFAULT;
     return new IncidentView(

@@ -3,29 +3,29 @@ package dev.tasuki.sandbox.slack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Maps;
-import dev.tasuki.attempt.Announcement;
-import dev.tasuki.attempt.PageRequest;
-import dev.tasuki.attempt.Paged;
+import dev.tasuki.activities.slack.Announcer;
+import dev.tasuki.activities.slack.IncidentRouting;
+import dev.tasuki.activities.slack.SlackApi;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
-import dev.tasuki.configuration.Secrets;
-import dev.tasuki.configuration.SlackRouting;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.TasukiConfiguration.Policy;
-import dev.tasuki.json.Json;
+import dev.tasuki.configuration.policy.SlackRouting;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Person;
-import dev.tasuki.run.RunView;
-import dev.tasuki.runmessage.Mentions;
-import dev.tasuki.runmessage.MessageContext;
-import dev.tasuki.sandbox.standin.Content;
-import dev.tasuki.sandbox.standin.LoopbackHttp;
-import dev.tasuki.slack.Announcer;
-import dev.tasuki.slack.IncidentRouting;
-import dev.tasuki.slack.SlackApi;
+import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.protocol.notice.PageRequest;
+import dev.tasuki.protocol.notice.Paged;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.sandbox.fake.Content;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
+import dev.tasuki.slack.run.Mentions;
+import dev.tasuki.slack.run.MessageContext;
 import dev.tasuki.starter.slack.SlackEndpoint;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -40,44 +40,44 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The stand-in, a worker's announcer and a starter's door, in one process. */
-final class SlackFixture implements AutoCloseable {
+/** The fake, a worker's announcer and a starter's endpoint, in one process. */
+public final class SlackFixture implements AutoCloseable {
   static final String TOKEN = "xoxb-test";
-  static final String CHANNEL = "C0SANDBOX";
-  static final String ALICE = "U0ALICE";
-  static final String BOB = "U0BOB";
+  public static final String CHANNEL = "C0SANDBOX";
+  public static final String ALICE = "U0ALICE";
+  public static final String BOB = "U0BOB";
   static final String STRANGER = "U0STRANGER";
   private static final Map<String, Person> PEOPLE =
       Map.of(ALICE, new Person("alice", List.of("@sre-oncall")), BOB, new Person("bob", List.of()));
   private static final String SECRET = "signing-secret-of-tests";
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  final MovedClock clock = new MovedClock();
-  final TasukiConfiguration configuration;
-  final SlackStandIn slack;
-  final List<PageRequest> paged = new CopyOnWriteArrayList<>();
+  public final MovedClock clock = new MovedClock();
+  public final TasukiConfiguration configuration;
+  public final FakeSlack slack;
+  public final List<PageRequest> paged = new CopyOnWriteArrayList<>();
   final RecordingRunService service = new RecordingRunService();
-  final RecordingIncidents incidents = new RecordingIncidents();
+  public final RecordingIncidents incidents = new RecordingIncidents();
   final List<String> audited = new CopyOnWriteArrayList<>();
-  final SlackApi api;
-  final Announcer announcer;
+  public final SlackApi api;
+  public final Announcer announcer;
   private final SlackEndpoint endpoint;
   private final LoopbackHttp starter;
 
-  SlackFixture() throws IOException {
+  public SlackFixture() throws IOException {
     this(Duration.ofSeconds(5));
   }
 
-  SlackFixture(Duration timeout) throws IOException {
+  public SlackFixture(Duration timeout) throws IOException {
     this(timeout, "signing-secrets: [env:SIGNING]");
   }
 
   /** With these keys of the section {@code slack}. */
-  SlackFixture(Duration timeout, String keys) throws IOException {
+  public SlackFixture(Duration timeout, String keys) throws IOException {
 
     slack =
-        SlackStandIn.start(
-            new SlackStandIn.Options(
+        FakeSlack.start(
+            new FakeSlack.Options(
                 0,
                 TOKEN,
                 "T0SANDBOX",
@@ -126,7 +126,7 @@ final class SlackFixture implements AutoCloseable {
     return loaded.configuration().orElseThrow(() -> new AssertionError(loaded.text()));
   }
 
-  Announcer announcer(Locale language) {
+  public Announcer announcer(Locale language) {
     SlackRouting routing = configuration.slack().orElseThrow().routing();
     return new Announcer(
         api,
@@ -169,7 +169,7 @@ final class SlackFixture implements AutoCloseable {
   }
 
   /** The messages of the thread with this text, oldest first. */
-  List<String> replies(String text) {
+  public List<String> replies(String text) {
     return slack.messages().stream()
         .filter(message -> message.thread().isPresent())
         .map(message -> message.text() + "\n" + Json.write(message.blocks()))
@@ -190,12 +190,12 @@ final class SlackFixture implements AutoCloseable {
     }
   }
 
-  SortedMap<String, String> announce(RunView view, SortedMap<String, String> known) {
+  public SortedMap<String, String> announce(RunView view, SortedMap<String, String> known) {
     return announcer.run(new Announcement(view, Views.REFERENCE, known)).messages();
   }
 
   /** The message with buttons. */
-  ChannelMessage question() {
+  public ChannelMessage question() {
     return slack.messages().stream().filter(m -> m.thread().isPresent()).findFirst().orElseThrow();
   }
 

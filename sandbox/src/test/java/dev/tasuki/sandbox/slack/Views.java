@@ -1,16 +1,16 @@
 package dev.tasuki.sandbox.slack;
 
 import dev.tasuki.attempt.RunReference;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.Text;
 import dev.tasuki.record.Mode;
-import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.StepState;
-import dev.tasuki.run.StepView;
-import dev.tasuki.run.UndoState;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -20,19 +20,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A run as the interpreter would describe it. */
-final class Views {
-  static final String RUN = "node-replace:prod-a:7f3ak29q5d";
-  static final RunReference REFERENCE = new RunReference(RUN, "first-run-id", "node-replace");
-  static final String DIGEST = "sha256:" + "ab".repeat(32);
+public final class Views {
+  public static final String RUN = "node-replace:prod-a:7f3ak29q5d";
+  public static final RunReference REFERENCE =
+      new RunReference(RUN, "first-run-id", "node-replace");
+  public static final String DIGEST = "sha256:" + "ab".repeat(32);
 
   private Views() {}
 
-  static RunView running(Instant started, String wrong) {
+  public static RunView running(Instant started, String wrong) {
     return view(started, wrong, RunState.RUNNING, StepState.RUNNING, List.of());
   }
 
   /** The same run with other steps, none of which has a title. */
-  static RunView withSteps(RunView view, SortedMap<String, StepState> steps) {
+  public static RunView withSteps(RunView view, SortedMap<String, StepState> steps) {
     SortedMap<String, Object> json = Json.tree(view);
     json.put(
         "steps",
@@ -73,8 +74,8 @@ final class Views {
     return Json.convert(json, RunView.class);
   }
 
-  /** The same run after alice has approved a revision of its question. */
-  static RunView approved(RunView view, int revision) {
+  /** The same run after alice has approved a revision of its approval request. */
+  public static RunView approved(RunView view, int revision) {
     return view.withAnswers(
         List.of(
             new RunView.Answered(
@@ -88,7 +89,7 @@ final class Views {
                 true)));
   }
 
-  static RunView asking(Instant started, String ask, int steps) {
+  public static RunView asking(Instant started, String ask, int steps) {
     return view(
         started,
         "node n1 is NotReady",
@@ -117,7 +118,8 @@ final class Views {
     return question(asked, ask, planned);
   }
 
-  static RunView.Question question(Instant asked, String ask, List<RunView.PlannedStep> planned) {
+  public static RunView.Question question(
+      Instant asked, String ask, List<RunView.PlannedStep> planned) {
     return new RunView.Question(
         "replace",
         1,
@@ -211,11 +213,11 @@ final class Views {
     return question(asked, "Go?", steps);
   }
 
-  static RunView asking(Instant started, RunView.Question question) {
+  public static RunView asking(Instant started, RunView.Question question) {
     return view(started, "", RunState.WAITING, StepState.WAITING, List.of(question));
   }
 
-  static RunView view(
+  public static RunView view(
       Instant started,
       String wrong,
       RunState state,
@@ -269,7 +271,7 @@ final class Views {
   }
 
   /** The same run with a text of its JSON replaced. */
-  static RunView replacing(RunView view, String text, String other) {
+  public static RunView replacing(RunView view, String text, String other) {
     return Json.read(Json.write(view).replace(text, other), RunView.class);
   }
 }

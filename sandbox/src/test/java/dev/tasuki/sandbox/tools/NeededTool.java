@@ -27,7 +27,7 @@ public final class NeededTool<T> {
   /**
    * Looks for it, and has it built where it is not there.
    *
-   * @param title for people, within a sentence
+   * @param title for users, within a sentence
    */
   public static <T> NeededTool<T> fetch(String title, Function<ToolsCache, T> fetch) {
     Path home = Path.of(System.getProperty("tasuki.home", ".."));

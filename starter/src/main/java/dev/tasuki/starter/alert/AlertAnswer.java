@@ -30,8 +30,8 @@ public record AlertAnswer(
   /**
    * A run.
    *
-   * @param state {@code started}, {@code joined}, or {@code proposed}: it only looks, and tells
-   *     people
+   * @param state {@code started}, {@code joined}, or {@code proposed}: it only diagnoses, and tells
+   *     users
    * @param ignored why values that the alert gives for optional parameters were not used; left out
    *     where all were
    */
@@ -53,7 +53,7 @@ public record AlertAnswer(
   public record NotStarted(String alert, String runbook, String code, String message) {}
 
   /**
-   * A start that is only proposed to people, once for all alerts of the runbook and target.
+   * A start that is only proposed to users, once for all alerts of the runbook and target.
    *
    * @param code {@code TSK336} after too many runs, {@code TSK337} where the runbook seems to
    *     trigger itself

@@ -1,17 +1,17 @@
 package dev.tasuki.starter.alert;
 
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.starter.alert.sender.Integrations;
 import dev.tasuki.starter.audit.Audit;
-import dev.tasuki.starter.run.Breakers;
+import dev.tasuki.starter.breaker.Breakers;
+import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.run.ResolvedAlerts;
 import dev.tasuki.starter.run.RunEndings;
-import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
-import dev.tasuki.starter.sender.Integrations;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Context;

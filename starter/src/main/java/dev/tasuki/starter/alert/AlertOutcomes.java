@@ -1,12 +1,12 @@
 package dev.tasuki.starter.alert;
 
-import dev.tasuki.api.AlertEntry;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.AlertEntry;
+import dev.tasuki.runs.breaker.Breaker;
+import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.Memories;
-import dev.tasuki.starter.source.Alert;
-import dev.tasuki.storm.Breaker;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;

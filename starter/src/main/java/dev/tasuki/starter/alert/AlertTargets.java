@@ -1,17 +1,17 @@
 package dev.tasuki.starter.alert;
 
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
-import dev.tasuki.starter.source.Alert;
-import dev.tasuki.starter.source.ResourceName;
+import dev.tasuki.runbook.trigger.AlertPlace;
+import dev.tasuki.starter.alert.source.Alert;
+import dev.tasuki.starter.alert.source.ResourceName;
 import dev.tasuki.starter.text.Bounded;
-import dev.tasuki.trigger.AlertPlace;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

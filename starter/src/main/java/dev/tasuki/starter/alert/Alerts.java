@@ -1,17 +1,17 @@
 package dev.tasuki.starter.alert;
 
 import com.google.common.util.concurrent.Striped;
-import dev.tasuki.api.StartAnswer;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.starter.alert.ExistingRuns.Choice;
+import dev.tasuki.starter.alert.source.Alert;
+import dev.tasuki.starter.breaker.Breakers;
 import dev.tasuki.starter.run.AlertStart;
-import dev.tasuki.starter.run.Breakers;
 import dev.tasuki.starter.run.ResolvedAlerts;
 import dev.tasuki.starter.run.Runs;
-import dev.tasuki.starter.source.Alert;
-import dev.tasuki.storm.Breaker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;

@@ -2,12 +2,12 @@ package dev.tasuki.starter.alert;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.run.RunEndings;
 import dev.tasuki.starter.run.RunEndings.Ending;
 import dev.tasuki.starter.run.Runs;
-import dev.tasuki.starter.source.Alert;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.alert;
 
-import dev.tasuki.starter.source.Alert;
+import dev.tasuki.starter.alert.source.Alert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

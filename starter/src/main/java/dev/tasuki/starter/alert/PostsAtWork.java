@@ -2,7 +2,7 @@ package dev.tasuki.starter.alert;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.type.DurationText;
+import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

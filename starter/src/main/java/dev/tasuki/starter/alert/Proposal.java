@@ -1,8 +1,8 @@
 package dev.tasuki.starter.alert;
 
-import dev.tasuki.message.Messages;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.values.message.Messages;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a trigger with {@code start: propose} says to people: the run only looks, and its message
+ * What a trigger with {@code start: propose} says to users: the run only diagnoses, and its message
  * carries the command that would carry it out.
  */
 final class Proposal {

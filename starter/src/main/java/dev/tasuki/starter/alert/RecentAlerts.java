@@ -1,10 +1,10 @@
 package dev.tasuki.starter.alert;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import dev.tasuki.api.AlertEntry;
-import dev.tasuki.json.Json;
-import dev.tasuki.problem.CauseText;
+import dev.tasuki.protocol.api.AlertEntry;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.alert;
 
-import dev.tasuki.trigger.AlertSeverity;
+import dev.tasuki.runbook.trigger.AlertSeverity;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;

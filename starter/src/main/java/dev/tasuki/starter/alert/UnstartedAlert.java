@@ -1,9 +1,9 @@
 package dev.tasuki.starter.alert;
 
-import dev.tasuki.attempt.Notice;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.starter.source.Alert;
+import dev.tasuki.protocol.notice.Notice;
+import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.text.Bounded;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ record UnstartedAlert(
         "/runbook start " + runbook);
   }
 
-  /** People are told once of those that are mended alike. */
+  /** Users are told once of those that are fixed alike. */
   List<String> kind(String integration) {
     // Which label is missing or which expression fails, but no value of this one alert.
     String fault =

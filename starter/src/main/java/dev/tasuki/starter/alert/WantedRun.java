@@ -1,16 +1,16 @@
 package dev.tasuki.starter.alert;
 
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
-import dev.tasuki.definition.Parameter;
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.starter.alert.source.Alert;
+import dev.tasuki.starter.breaker.StormShare;
 import dev.tasuki.starter.run.AlertStart;
 import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.RunStart;
-import dev.tasuki.starter.run.StormShare;
-import dev.tasuki.starter.source.Alert;
+import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * A run that an alert wants, and that may be started.
  *
- * @param proposed whether it only proposes itself to people
+ * @param proposed whether it only proposes itself to users
  * @param command by which a person starts it
  * @param ignored why values that the alert gives for optional parameters are not used
  * @param ids of this run, and then of others that the alert joins if they exist
@@ -77,8 +77,8 @@ record WantedRun(
   }
 
   /**
-   * By what it is known that the same thing is ill again: the alert's fingerprint, and what the run
-   * is about, which another alert may name as well.
+   * By what it is known that the same thing is unhealthy again: the alert's fingerprint, and what
+   * the run is about, which another alert may name as well.
    */
   private List<String> things() {
     List<String> things = new ArrayList<>();

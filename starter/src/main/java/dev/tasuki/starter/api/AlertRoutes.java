@@ -1,14 +1,14 @@
 package dev.tasuki.starter.api;
 
 import com.google.protobuf.UnsafeByteOperations;
-import dev.tasuki.api.AlertEntry;
-import dev.tasuki.api.RunSummary;
-import dev.tasuki.record.Person;
+import dev.tasuki.protocol.api.AlertEntry;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.alert.AlertAnswer;
 import dev.tasuki.starter.alert.AlertEndpoint;
 import dev.tasuki.starter.alert.RecentAlerts;
+import dev.tasuki.starter.alert.sender.AlertDelivery;
 import dev.tasuki.starter.run.RunViewers;
-import dev.tasuki.starter.sender.AlertDelivery;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -25,7 +25,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
-/** Where senders of alerts post, and where people see what became of them. */
+/** Where senders of alerts post, and where users see what became of them. */
 @Controller
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class AlertRoutes {

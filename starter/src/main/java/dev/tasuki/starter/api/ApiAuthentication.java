@@ -1,9 +1,9 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.policy.Allowances;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Person;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.identity.Identities;
 import dev.tasuki.starter.identity.SecretComparison;

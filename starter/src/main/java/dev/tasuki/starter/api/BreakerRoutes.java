@@ -1,9 +1,9 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.record.Answer;
-import dev.tasuki.starter.run.Breakers;
+import dev.tasuki.runs.breaker.Breaker;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.starter.breaker.Breakers;
 import dev.tasuki.starter.run.RunViewers;
-import dev.tasuki.storm.Breaker;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;

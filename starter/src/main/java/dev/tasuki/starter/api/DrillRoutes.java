@@ -1,7 +1,7 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.incident.drill.DrillProgress;
-import dev.tasuki.record.Answer;
+import dev.tasuki.incidents.drill.DrillProgress;
+import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.starter.drill.Drills;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;

@@ -1,7 +1,7 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.record.Answer;
-import dev.tasuki.starter.run.Freezing;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.starter.pause.Freezing;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;

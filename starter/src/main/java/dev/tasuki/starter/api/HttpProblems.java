@@ -1,10 +1,10 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.api.ApiProblem;
-import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.starter.run.Decisions;
+import dev.tasuki.protocol.api.ApiProblem;
+import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;

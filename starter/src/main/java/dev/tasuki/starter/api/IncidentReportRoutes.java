@@ -1,22 +1,22 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.incident.report.FiguresText;
-import dev.tasuki.incident.report.IncidentFigures;
-import dev.tasuki.incident.report.IncidentReport;
-import dev.tasuki.incident.report.ReportText;
-import dev.tasuki.incident.text.IncidentSummary;
-import dev.tasuki.incident.text.IncidentText;
-import dev.tasuki.incident.text.Wording;
-import dev.tasuki.json.Json;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.report.IncidentMetrics;
+import dev.tasuki.incidents.report.IncidentReport;
+import dev.tasuki.incidents.report.MetricsText;
+import dev.tasuki.incidents.report.ReportText;
+import dev.tasuki.incidents.text.IncidentSummary;
+import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.report.ReportPdf;
 import dev.tasuki.starter.report.SummaryWording;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.json.Json;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -36,7 +36,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The report and the summary of an incident, and the figures of many, over HTTP. */
+/** The report and the summary of an incident, and the metrics of many, over HTTP. */
 @Controller("/api/v1")
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class IncidentReportRoutes {
@@ -97,15 +97,15 @@ final class IncidentReportRoutes {
     if (!until.isAfter(from)) {
       throw wrong("until", until.toString(), from.plusMonths(QUARTER_MONTHS).toString());
     }
-    IncidentFigures figures =
-        IncidentFigures.of(
+    IncidentMetrics figures =
+        IncidentMetrics.of(
             incidents.list(ApiAuthentication.personOf(request), true),
             from.atStartOfDay(zone).toInstant(),
             until.atStartOfDay(zone).toInstant(),
             clock.instant(),
             zone);
     return answer(
-        request, figures, FiguresText.of(figures, language(request), zone), from + "/" + until);
+        request, figures, MetricsText.of(figures, language(request), zone), from + "/" + until);
   }
 
   /** With a year of four digits. */

@@ -1,9 +1,9 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.api.IncidentRequest;
-import dev.tasuki.api.OpenIncidentRequest;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.record.Answer;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.protocol.api.IncidentRequest;
+import dev.tasuki.protocol.api.OpenIncidentRequest;
+import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.starter.incident.Incidents;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;

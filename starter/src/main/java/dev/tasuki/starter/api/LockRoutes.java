@@ -1,10 +1,10 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.api.LockSummary;
-import dev.tasuki.api.RunSummary;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
-import dev.tasuki.starter.run.RunLocks;
+import dev.tasuki.protocol.api.LockSummary;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.run.RunViewers;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -46,7 +46,7 @@ final class LockRoutes {
     return answer;
   }
 
-  /** Takes a lock from a run that waits for people. */
+  /** Takes a lock from a run that waits for responders. */
   @Post("/take")
   @Consumes(MediaType.ALL)
   Answer take(HttpRequest<?> request, @Body byte[] body) {

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.message.ResourceText;
+import dev.tasuki.values.message.ResourceText;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.api.PlanAnswer;
+import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.starter.run.Runs;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;

@@ -1,8 +1,8 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.api.ApiProblem;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.ApiProblem;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.server.exceptions.ExceptionHandler;

@@ -1,16 +1,16 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.api.RunPage;
-import dev.tasuki.api.RunSummary;
-import dev.tasuki.api.StartAnswer;
-import dev.tasuki.record.Answer;
-import dev.tasuki.run.ReviewView;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.starter.client.ClientStarts;
-import dev.tasuki.starter.run.Decisions;
-import dev.tasuki.starter.run.RunFilter;
-import dev.tasuki.starter.run.RunIndex;
+import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.listing.RunFilter;
+import dev.tasuki.starter.run.listing.RunIndex;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;

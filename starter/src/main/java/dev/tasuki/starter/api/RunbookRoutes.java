@@ -1,12 +1,12 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.api.RunbookSummary;
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.policy.Allowances;
-import dev.tasuki.record.Person;
+import dev.tasuki.protocol.api.RunbookSummary;
+import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
-import dev.tasuki.starter.run.Runbooks;
-import dev.tasuki.starter.run.StartableRunbook;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.starter.library.Runbooks;
+import dev.tasuki.starter.library.StartableRunbook;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;

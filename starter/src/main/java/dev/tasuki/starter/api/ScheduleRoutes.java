@@ -1,8 +1,8 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.api.ReadinessReport;
-import dev.tasuki.api.ScheduleSummary;
-import dev.tasuki.record.Answer;
+import dev.tasuki.protocol.api.ReadinessReport;
+import dev.tasuki.protocol.api.ScheduleSummary;
+import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.starter.readiness.NightlyChecks;
 import dev.tasuki.starter.schedule.Schedules;
 import io.micronaut.http.HttpRequest;

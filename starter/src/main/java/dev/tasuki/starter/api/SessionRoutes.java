@@ -1,9 +1,9 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.api.LoginIssuer;
-import dev.tasuki.api.SessionAnswer;
-import dev.tasuki.journal.Journal;
-import dev.tasuki.journal.JournalEntry;
+import dev.tasuki.protocol.api.LoginIssuer;
+import dev.tasuki.protocol.api.SessionAnswer;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.starter.identity.OidcLogins;
 import dev.tasuki.starter.identity.SecretComparison;
 import io.micronaut.http.HttpHeaders;

@@ -1,9 +1,9 @@
 package dev.tasuki.starter.api;
 
-import dev.tasuki.api.SwitchesAnswer;
-import dev.tasuki.record.Answer;
+import dev.tasuki.protocol.api.SwitchesAnswer;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
-import dev.tasuki.starter.run.Switching;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;

@@ -1,13 +1,13 @@
 package dev.tasuki.starter.audit;
 
-import dev.tasuki.journal.Journal;
-import dev.tasuki.journal.JournalEntry;
-import dev.tasuki.journal.SignedEntries;
-import dev.tasuki.record.FreezeRecord;
-import dev.tasuki.record.SwitchRecord;
-import dev.tasuki.signature.Signer;
-import dev.tasuki.signature.Verifier;
-import dev.tasuki.starter.run.Runbooks;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.journal.SignedEntries;
+import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.FreezeRecord;
+import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.starter.library.Runbooks;
 import java.time.InstantSource;
 import java.util.Map;
 

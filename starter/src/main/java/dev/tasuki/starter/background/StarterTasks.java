@@ -1,7 +1,7 @@
 package dev.tasuki.starter.background;
 
 import dev.tasuki.starter.run.TemporalFailures;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.api.enums.v1.WorkflowIdReusePolicy;

@@ -1,18 +1,18 @@
 package dev.tasuki.starter.client;
 
-import dev.tasuki.api.RunStateChange;
-import dev.tasuki.configuration.ApiSettings;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.json.Json;
-import dev.tasuki.problem.CauseText;
+import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.StartRecord;
+import dev.tasuki.protocol.api.RunStateChange;
+import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.background.StarterTasks;
 import dev.tasuki.starter.run.RunTimeline;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.problem.CauseText;
 import io.temporal.activity.Activity;
 import jakarta.inject.Singleton;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.tasuki.starter.doctor;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.message.TerminalLanguage;
-import dev.tasuki.namespace.Namespace;
-import dev.tasuki.namespace.NamespaceSetup;
+import dev.tasuki.values.message.TerminalLanguage;
+import dev.tasuki.workflows.namespace.Namespace;
+import dev.tasuki.workflows.namespace.NamespaceSetup;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,7 @@ public final class NamespaceSetupApplication {
   private NamespaceSetupApplication() {}
 
   public static void main(String[] arguments) {
-    System.setProperty("logback.configurationFile", "dev/tasuki/checkup/logback.xml");
+    System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
     TreeMap<String, String> environment = new TreeMap<>(System.getenv());
     Optional<TasukiConfiguration> configuration =
         ConfigurationReader.read(Path.of(arguments[0]), environment).configuration();

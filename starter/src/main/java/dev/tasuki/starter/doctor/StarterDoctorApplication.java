@@ -1,23 +1,23 @@
 package dev.tasuki.starter.doctor;
 
-import dev.tasuki.checkup.AlertsCheckup;
-import dev.tasuki.checkup.Checkup;
-import dev.tasuki.checkup.CheckupReport;
-import dev.tasuki.checkup.Checkups;
-import dev.tasuki.checkup.HistoryCheckup;
-import dev.tasuki.checkup.KeysCheckup;
-import dev.tasuki.checkup.PayloadCheckup;
-import dev.tasuki.checkup.PolicyCheckup;
-import dev.tasuki.checkup.RunbooksCheckup;
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.journal.store.SharedJournal;
-import dev.tasuki.message.TerminalLanguage;
-import dev.tasuki.namespace.Namespace;
-import dev.tasuki.namespace.TemporalCheckup;
-import dev.tasuki.namespace.sharing.SharingCheckup;
+import dev.tasuki.protocol.doctor.AlertsCheckup;
+import dev.tasuki.protocol.doctor.Checkup;
+import dev.tasuki.protocol.doctor.CheckupReport;
+import dev.tasuki.protocol.doctor.Checkups;
+import dev.tasuki.protocol.doctor.HistoryCheckup;
+import dev.tasuki.protocol.doctor.KeysCheckup;
+import dev.tasuki.protocol.doctor.PayloadCheckup;
+import dev.tasuki.protocol.doctor.PolicyCheckup;
+import dev.tasuki.protocol.doctor.RunbooksCheckup;
+import dev.tasuki.values.message.TerminalLanguage;
+import dev.tasuki.workflows.namespace.Namespace;
+import dev.tasuki.workflows.namespace.TemporalCheckup;
+import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ public final class StarterDoctorApplication {
   private StarterDoctorApplication() {}
 
   public static void main(String[] arguments) throws IOException {
-    System.setProperty("logback.configurationFile", "dev/tasuki/checkup/logback.xml");
+    System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
     TreeMap<String, String> environment = new TreeMap<>(System.getenv());
     Optional<TasukiConfiguration> configuration =
         ConfigurationReader.read(Path.of(arguments[0]), environment).configuration();
@@ -73,7 +73,7 @@ public final class StarterDoctorApplication {
         .slack()
         .ifPresent(
             slack ->
-                all.add(new SlackPeopleCheckup(slack, configuration.people(), secrets, language)));
+                all.add(new SlackMembersCheckup(slack, configuration.people(), secrets, language)));
     configuration
         .alerts()
         .values()

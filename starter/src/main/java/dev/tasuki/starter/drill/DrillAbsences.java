@@ -1,11 +1,11 @@
 package dev.tasuki.starter.drill;
 
-import dev.tasuki.configuration.IncidentSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.run.Absences;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowException;

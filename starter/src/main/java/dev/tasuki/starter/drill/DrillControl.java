@@ -1,25 +1,25 @@
 package dev.tasuki.starter.drill;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.incident.IncidentCommand;
-import dev.tasuki.incident.IncidentOpening;
-import dev.tasuki.incident.IncidentPhase;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.incident.drill.DrillProgress;
-import dev.tasuki.incident.drill.DrillProgress.Ending;
-import dev.tasuki.incident.drill.DrillProgress.Why;
-import dev.tasuki.incident.drill.DrillRecord;
-import dev.tasuki.incident.drill.DrillScenario;
-import dev.tasuki.incident.drill.DrillScore;
-import dev.tasuki.incident.drill.DrillText;
-import dev.tasuki.incident.drill.Inject;
-import dev.tasuki.incident.rule.IncidentSeverity;
-import dev.tasuki.incident.text.Wording;
+import dev.tasuki.incidents.drill.DrillProgress;
+import dev.tasuki.incidents.drill.DrillProgress.Ending;
+import dev.tasuki.incidents.drill.DrillProgress.Why;
+import dev.tasuki.incidents.drill.DrillRecord;
+import dev.tasuki.incidents.drill.DrillScenario;
+import dev.tasuki.incidents.drill.DrillScore;
+import dev.tasuki.incidents.drill.DrillText;
+import dev.tasuki.incidents.drill.Inject;
+import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentOpening;
+import dev.tasuki.incidents.model.IncidentPhase;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Person;
-import dev.tasuki.record.Signed;
-import dev.tasuki.signature.Verifier;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.drill.DrillWorkflow.Done;
 import dev.tasuki.starter.drill.DrillWorkflow.Step;
@@ -141,7 +141,7 @@ public final class DrillControl implements DrillWorkflow.Steps {
         });
   }
 
-  /** One that needs the people, of those that the organiser may know of. */
+  /** One that needs the users, of those that the organiser may know of. */
   static Optional<IncidentView> realIncident(Incidents incidents, Person organiser) {
     return incidents.list(organiser, false).stream()
         .filter(
@@ -239,7 +239,7 @@ public final class DrillControl implements DrillWorkflow.Steps {
     return unlessRefused(why -> Done.left(List.of(why)), () -> work.apply(verified(step.drill())));
   }
 
-  /** What a repeat may mend fails the activity; any other refusal is its answer. */
+  /** What a repeat may fix fails the activity; any other refusal is its answer. */
   private Done unlessRefused(Function<String, Done> refused, Supplier<Done> work) {
     try {
       return work.get();

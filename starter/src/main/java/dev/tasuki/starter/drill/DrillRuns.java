@@ -1,29 +1,29 @@
 package dev.tasuki.starter.drill;
 
-import dev.tasuki.api.CommandRequest;
-import dev.tasuki.api.StartRequest;
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.configuration.IncidentSettings;
-import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.incident.IncidentRun;
-import dev.tasuki.incident.drill.DrillRecord;
-import dev.tasuki.incident.drill.Inject;
-import dev.tasuki.incident.text.Bookkeeping;
-import dev.tasuki.message.ShortList;
+import dev.tasuki.configuration.incident.IncidentSettings;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.incidents.drill.DrillRecord;
+import dev.tasuki.incidents.drill.Inject;
+import dev.tasuki.incidents.model.IncidentRun;
+import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.CommandRequest;
+import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.record.Mode;
-import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.UndoState;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.starter.background.StarterTasks;
-import dev.tasuki.starter.run.Decisions;
-import dev.tasuki.starter.run.Runbooks;
+import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.ShortList;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -159,7 +159,8 @@ final class DrillRuns {
   }
 
   /**
-   * A run that is held for a debt or an unknown outcome waits for a person, and the drill does not.
+   * A run that is held for a failed rollback or an unknown outcome waits for a person, and the
+   * drill does not.
    */
   private static boolean busy(RunView view) {
     return !view.state().ended()

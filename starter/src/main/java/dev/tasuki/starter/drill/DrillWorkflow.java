@@ -1,11 +1,11 @@
 package dev.tasuki.starter.drill;
 
-import dev.tasuki.incident.drill.DrillProgress;
-import dev.tasuki.incident.drill.DrillProgress.Ending;
-import dev.tasuki.incident.drill.DrillRecord;
-import dev.tasuki.incident.drill.DrillScore;
-import dev.tasuki.record.Signed;
-import dev.tasuki.record.WorkflowIds;
+import dev.tasuki.incidents.drill.DrillProgress;
+import dev.tasuki.incidents.drill.DrillProgress.Ending;
+import dev.tasuki.incidents.drill.DrillRecord;
+import dev.tasuki.incidents.drill.DrillScore;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.WorkflowIds;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
 import io.temporal.workflow.QueryMethod;
@@ -29,7 +29,7 @@ public interface DrillWorkflow {
   @WorkflowMethod(name = TYPE)
   void run(Played earlier);
 
-  /** Is ignored while another drill is on, and where this one has been played. */
+  /** Is ignored while another drill is on, and where this one has been run. */
   @SignalMethod(name = "play")
   void play(Signed<DrillRecord> drill);
 
@@ -54,7 +54,7 @@ public interface DrillWorkflow {
    * What the starter is told of a drill for each step. Only the record is signed, so the rest is
    * believed only as far as it fits that.
    *
-   * @param inject index of the one that is meant; after the timeline, how many were played
+   * @param inject index of the one that is meant; after the timeline, how many were run
    * @param incident empty before the first alert
    */
   record Step(Signed<DrillRecord> drill, int inject, String incident) {}

@@ -1,29 +1,29 @@
 package dev.tasuki.starter.drill;
 
-import dev.tasuki.api.DrillRequest;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.Verb;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.incident.drill.DrillProgress;
-import dev.tasuki.incident.drill.DrillRecord;
-import dev.tasuki.incident.drill.DrillScenario;
-import dev.tasuki.incident.drill.Inject;
-import dev.tasuki.incident.scenario.ScenarioFile;
-import dev.tasuki.json.Json;
-import dev.tasuki.policy.Allowances;
-import dev.tasuki.problem.Problems;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.incidents.drill.DrillFile;
+import dev.tasuki.incidents.drill.DrillProgress;
+import dev.tasuki.incidents.drill.DrillRecord;
+import dev.tasuki.incidents.drill.DrillScenario;
+import dev.tasuki.incidents.drill.Inject;
+import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Person;
-import dev.tasuki.record.Signed;
-import dev.tasuki.signature.Signer;
+import dev.tasuki.protocol.api.DrillRequest;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.incident.Incidents;
-import dev.tasuki.starter.run.Runbooks;
+import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.text.Bounded;
-import dev.tasuki.workflow.TaskQueues;
-import dev.tasuki.yaml.SourceText;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.SourceText;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.filter.v1.WorkflowTypeFilter;
 import io.temporal.api.workflow.v1.WorkflowExecutionInfo;
@@ -74,7 +74,7 @@ public final class Drills {
   }
 
   /**
-   * Starts a drill, if all of it could be played and put back.
+   * Starts a drill, if all of it could be run and put back.
    *
    * @throws RunbookException {@code NOT_ALLOWED}, {@code USAGE_WRONG}; what a start of one of its
    *     runbooks throws
@@ -205,7 +205,7 @@ public final class Drills {
 
   private static DrillScenario read(String text) {
     Problems problems = new Problems();
-    return ScenarioFile.read(new SourceText("scenario", text), problems)
+    return DrillFile.read(new SourceText("scenario", text), problems)
         .orElseThrow(
             () ->
                 new RunbookException(
@@ -267,7 +267,7 @@ public final class Drills {
     return ask(target, workflow -> workflow.drills().drills()).orElse(List.of());
   }
 
-  /** Empty where no drill was ever played. */
+  /** Empty where no drill was ever run. */
   private <T> Optional<T> ask(String target, Function<DrillWorkflow, T> call) {
     String id = DrillWorkflow.idOf(target);
     try {

@@ -1,14 +1,14 @@
 package dev.tasuki.starter.drill;
 
-import dev.tasuki.definition.Step;
-import dev.tasuki.incident.drill.DrillProgress;
-import dev.tasuki.incident.drill.DrillProgress.Ending;
-import dev.tasuki.incident.drill.DrillProgress.Why;
-import dev.tasuki.incident.drill.DrillRecord;
-import dev.tasuki.incident.drill.DrillScenario;
-import dev.tasuki.incident.drill.DrillScore;
-import dev.tasuki.incident.drill.Inject;
-import dev.tasuki.record.Signed;
+import dev.tasuki.incidents.drill.DrillProgress;
+import dev.tasuki.incidents.drill.DrillProgress.Ending;
+import dev.tasuki.incidents.drill.DrillProgress.Why;
+import dev.tasuki.incidents.drill.DrillRecord;
+import dev.tasuki.incidents.drill.DrillScenario;
+import dev.tasuki.incidents.drill.DrillScore;
+import dev.tasuki.incidents.drill.Inject;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.starter.background.StarterTasks;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInit;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Plays a timeline, and puts everything back however it ends. */
+/** Runs a timeline, and puts everything back however it ends. */
 public final class DrillsOfTarget implements DrillWorkflow {
   private static final int KEPT = 20;
   private static final Duration LOOK_EVERY = Duration.ofSeconds(30);
@@ -129,7 +129,7 @@ public final class DrillsOfTarget implements DrillWorkflow {
     }
 
     private void inject() {
-      // Before people are told, so that it holds once they read it.
+      // Before users are told, so that it holds once they read it.
       if (scenario.injects().get(played) instanceof Inject.Absence away) {
         absent.add(away.person());
       }
@@ -151,7 +151,7 @@ public final class DrillsOfTarget implements DrillWorkflow {
       ending = ending.or(() -> why);
     }
 
-    /** The last change first: those of the people who practised, then the faults. */
+    /** The last change first: those of the responders who practised, then the faults. */
     void putBack() {
       if (!incident.isEmpty()) {
         score = steps.score(step(played)).score();

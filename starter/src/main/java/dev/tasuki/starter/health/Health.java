@@ -1,6 +1,6 @@
 package dev.tasuki.starter.health;
 
-import dev.tasuki.library.BundleOrigin;
+import dev.tasuki.runbook.library.BundleOrigin;
 import java.util.List;
 import java.util.Optional;
 

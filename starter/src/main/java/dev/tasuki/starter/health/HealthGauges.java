@@ -1,6 +1,6 @@
 package dev.tasuki.starter.health;
 
-import dev.tasuki.checkup.HealthMetric;
+import dev.tasuki.protocol.doctor.HealthMetric;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micronaut.context.annotation.Context;

@@ -2,9 +2,9 @@ package dev.tasuki.starter.health;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.run.RunState;
-import dev.tasuki.starter.run.Overview;
-import dev.tasuki.workflow.Waiting;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.starter.run.listing.Overview;
+import dev.tasuki.workflows.run.memo.Waiting;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;

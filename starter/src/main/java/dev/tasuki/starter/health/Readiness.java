@@ -1,20 +1,20 @@
 package dev.tasuki.starter.health;
 
-import dev.tasuki.checkup.CheckupRounds;
-import dev.tasuki.checkup.Checkups;
-import dev.tasuki.checkup.Diagnosis;
-import dev.tasuki.checkup.Diagnosis.Condition;
-import dev.tasuki.checkup.PayloadCheckup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.history.HistoryProtection;
-import dev.tasuki.journal.Journal;
 import dev.tasuki.journal.store.JournalCheckup;
-import dev.tasuki.namespace.AttributesCheckup;
-import dev.tasuki.namespace.Namespace;
-import dev.tasuki.namespace.TemporalCheckup;
-import dev.tasuki.namespace.sharing.SharingWatch;
-import dev.tasuki.starter.run.Runbooks;
-import dev.tasuki.starter.run.SwitchesWatch;
+import dev.tasuki.protocol.doctor.CheckupRounds;
+import dev.tasuki.protocol.doctor.Checkups;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.Diagnosis.Condition;
+import dev.tasuki.protocol.doctor.PayloadCheckup;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.starter.library.Runbooks;
+import dev.tasuki.starter.pause.SwitchesWatch;
+import dev.tasuki.workflows.history.HistoryProtection;
+import dev.tasuki.workflows.namespace.AttributesCheckup;
+import dev.tasuki.workflows.namespace.Namespace;
+import dev.tasuki.workflows.namespace.TemporalCheckup;
+import dev.tasuki.workflows.namespace.sharing.SharingWatch;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -81,8 +81,8 @@ public final class Readiness implements AutoCloseable {
     attributes.begin(SELDOM);
   }
 
-  private static void warn(Diagnosis trouble) {
-    LOG.warn("{}", trouble.line());
+  private static void warn(Diagnosis outage) {
+    LOG.warn("{}", outage.line());
   }
 
   /** Whether it is ready, and by which bundle. */

@@ -1,13 +1,13 @@
 package dev.tasuki.starter.identity;
 
-import dev.tasuki.configuration.ApiSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.TasukiConfiguration.Token;
+import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Person;
+import dev.tasuki.runs.signed.Person;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The configured people and clients, found by what they show. */
+/** The configured members and clients, found by what they show. */
 public final class Identities {
   private final People people;
   private final Clock clock;

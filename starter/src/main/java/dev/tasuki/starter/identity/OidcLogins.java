@@ -2,14 +2,14 @@ package dev.tasuki.starter.identity;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import dev.tasuki.api.LoginIssuer;
-import dev.tasuki.api.SessionAnswer;
-import dev.tasuki.configuration.ApiSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.signature.Signer;
+import dev.tasuki.protocol.api.LoginIssuer;
+import dev.tasuki.protocol.api.SessionAnswer;
+import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.starter.identity.SessionTokens.Session;
 import dev.tasuki.starter.text.Bounded;
 import java.text.ParseException;
@@ -36,7 +36,7 @@ public final class OidcLogins {
     this.clock = clock;
   }
 
-  /** Where people can log in. */
+  /** Where users can log in. */
   public List<LoginIssuer> issuers() {
     return api.issuers().values().stream()
         .filter(ApiSettings.Issuer::knowsPeople)

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.identity;
 
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.tasuki.starter.identity;
 
-import dev.tasuki.api.SessionAnswer;
-import dev.tasuki.json.Json;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Signed;
-import dev.tasuki.record.SignedAs;
-import dev.tasuki.signature.Signer;
-import dev.tasuki.signature.Verifier;
+import dev.tasuki.protocol.api.SessionAnswer;
+import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.SignedAs;
+import dev.tasuki.values.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;

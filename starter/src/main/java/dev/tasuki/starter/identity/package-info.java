@@ -1,5 +1,5 @@
 /**
- * Who is calling: people by API token or Slack user, and the comparison of secrets.
+ * Who is calling: users by API token or Slack user, and the comparison of secrets.
  *
  * <p>Enter by {@link dev.tasuki.starter.identity.Identities}. What a person may do is decided
  * elsewhere.

@@ -1,10 +1,10 @@
 package dev.tasuki.starter.incident;
 
-import dev.tasuki.definition.Parameter;
-import dev.tasuki.definition.ParameterType;
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.incident.WantedDiagnoses;
-import dev.tasuki.parameter.ParameterValues;
+import dev.tasuki.incidents.model.WantedDiagnoses;
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.ParameterType;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.parameter.ParameterValues;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.incident;
 
-import dev.tasuki.incident.WantedDiagnoses;
+import dev.tasuki.incidents.model.WantedDiagnoses;
 import dev.tasuki.starter.background.StarterTasks;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;

@@ -1,16 +1,16 @@
 package dev.tasuki.starter.incident;
 
-import dev.tasuki.configuration.TargetLookup;
-import dev.tasuki.incident.IncidentRun;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.policy.Allowances;
-import dev.tasuki.policy.IncidentRights;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.incidents.model.IncidentRun;
+import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Person;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.protocol.policy.IncidentRights;
+import dev.tasuki.runs.signed.Person;
 import java.util.List;
 
-/** Keeps from people what {@code policy.may} does not let them see of incidents, or say. */
+/** Keeps from users what {@code policy.may} does not let them see of incidents, or say. */
 final class IncidentViewers {
   private final Allowances allowances;
   private final IncidentRights rights;

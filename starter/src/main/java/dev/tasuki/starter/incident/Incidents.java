@@ -1,36 +1,35 @@
 package dev.tasuki.starter.incident;
 
-import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.coordination.state.CommandBounds;
-import dev.tasuki.incident.IncidentCommand;
-import dev.tasuki.incident.IncidentIds;
-import dev.tasuki.incident.IncidentOpening;
-import dev.tasuki.incident.IncidentOrigin;
-import dev.tasuki.incident.IncidentPhase;
-import dev.tasuki.incident.IncidentRecord;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.incident.ListedIncident;
-import dev.tasuki.journal.IncidentEntries;
-import dev.tasuki.journal.Journal;
-import dev.tasuki.journal.JournalEntry;
-import dev.tasuki.json.Json;
-import dev.tasuki.policy.Allowances;
-import dev.tasuki.policy.GoneNames;
-import dev.tasuki.policy.IncidentNames;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentIds;
+import dev.tasuki.incidents.model.IncidentOpening;
+import dev.tasuki.incidents.model.IncidentOrigin;
+import dev.tasuki.incidents.model.IncidentPhase;
+import dev.tasuki.incidents.model.IncidentRecord;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.model.ListedIncident;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
-import dev.tasuki.record.Signed;
-import dev.tasuki.run.RunView;
-import dev.tasuki.signature.Signer;
-import dev.tasuki.signature.Verifier;
+import dev.tasuki.protocol.journal.IncidentEntries;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.protocol.policy.GoneNames;
+import dev.tasuki.protocol.policy.IncidentNames;
+import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.run.Absences;
-import dev.tasuki.starter.run.Decisions;
 import dev.tasuki.starter.run.Runs;
-import dev.tasuki.starter.run.TemporalIncidents;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.incident.state.CommandBounds;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Instant;
@@ -41,7 +40,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Opens, lists and shows incidents, and signs people's commands to them. An incident that a person
+ * Opens, lists and shows incidents, and signs users' commands to them. An incident that a person
  * may not know of is answered like one that is not there.
  */
 @Singleton

@@ -1,5 +1,5 @@
 /**
- * What people do with incidents, and who may. Enter by {@link
+ * What users do with incidents, and who may. Enter by {@link
  * dev.tasuki.starter.incident.Incidents}. What a command leads to is decided by the incident.
  */
 @NullMarked

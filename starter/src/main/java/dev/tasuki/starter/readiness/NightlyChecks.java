@@ -1,16 +1,16 @@
 package dev.tasuki.starter.readiness;
 
-import dev.tasuki.api.ReadinessReport;
 import dev.tasuki.configuration.ReadinessSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.definition.Schedule;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Person;
+import dev.tasuki.protocol.api.ReadinessReport;
+import dev.tasuki.runbook.definition.Schedule;
+import dev.tasuki.runbook.trigger.ScheduleTimes;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.background.StarterTasks;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.TemporalFailures;
-import dev.tasuki.trigger.ScheduleTimes;
 import io.temporal.client.WorkflowClient;
 import jakarta.inject.Singleton;
 import java.time.Clock;

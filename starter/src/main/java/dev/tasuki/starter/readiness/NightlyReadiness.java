@@ -1,10 +1,10 @@
 package dev.tasuki.starter.readiness;
 
-import dev.tasuki.api.ReadinessReport;
-import dev.tasuki.attempt.RightsRequest;
-import dev.tasuki.parameter.ParameterValues.Checked;
+import dev.tasuki.protocol.api.ReadinessReport;
+import dev.tasuki.protocol.approval.RightsRequest;
+import dev.tasuki.runbook.parameter.ParameterValues.Checked;
 import dev.tasuki.starter.background.StarterTasks;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.failure.ActivityFailure;
 import io.temporal.failure.ApplicationFailure;

@@ -1,13 +1,13 @@
 package dev.tasuki.starter.readiness;
 
-import dev.tasuki.api.ReadinessReport;
-import dev.tasuki.api.ReadinessReport.Obstacle;
-import dev.tasuki.attempt.RightsRequest;
-import dev.tasuki.interpreter.context.DryRun;
-import dev.tasuki.message.Messages;
-import dev.tasuki.message.Text;
-import dev.tasuki.run.RunView;
+import dev.tasuki.protocol.api.ReadinessReport;
+import dev.tasuki.protocol.api.ReadinessReport.Obstacle;
+import dev.tasuki.protocol.approval.RightsRequest;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.DryRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

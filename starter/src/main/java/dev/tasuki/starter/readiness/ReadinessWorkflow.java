@@ -1,8 +1,8 @@
 package dev.tasuki.starter.readiness;
 
-import dev.tasuki.api.ReadinessReport;
-import dev.tasuki.api.ReadinessReport.Obstacle;
-import dev.tasuki.attempt.RightsRequest;
+import dev.tasuki.protocol.api.ReadinessReport;
+import dev.tasuki.protocol.api.ReadinessReport.Obstacle;
+import dev.tasuki.protocol.approval.RightsRequest;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
 import io.temporal.workflow.QueryMethod;

@@ -1,5 +1,5 @@
 /**
- * Tries the runbooks each night, and tells people what would not work. Enter at {@link
+ * Tries the runbooks each night, and tells users what would not work. Enter at {@link
  * dev.tasuki.starter.readiness.NightlyChecks}.
  */
 @NullMarked

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.report;
 
-import dev.tasuki.incident.text.IncidentText;
+import dev.tasuki.incidents.text.IncidentText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,15 +1,15 @@
 package dev.tasuki.starter.report;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.tasuki.configuration.IncidentSettings.SummaryModel;
-import dev.tasuki.configuration.SecretReference;
-import dev.tasuki.incident.text.IncidentText;
-import dev.tasuki.incident.text.IncidentText.Section;
-import dev.tasuki.incident.text.Wording;
-import dev.tasuki.json.Json;
-import dev.tasuki.problem.CauseText;
+import dev.tasuki.configuration.incident.IncidentSettings.SummaryModel;
+import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.incidents.text.IncidentText.Section;
+import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.run.TerminalText;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.problem.CauseText;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

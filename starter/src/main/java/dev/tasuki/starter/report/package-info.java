@@ -1,5 +1,5 @@
 /**
- * Reports, summaries and figures of incidents as files and texts: PDF, and the wording by a model.
+ * Reports, summaries and metrics of incidents as files and texts: PDF, and the wording by a model.
  *
  * <p>Enter by {@link dev.tasuki.starter.report.ReportPdf} and {@link
  * dev.tasuki.starter.report.SummaryWording}. Nothing here commands an incident or a run, so that no

@@ -1,6 +1,6 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.record.Person;
+import dev.tasuki.runs.signed.Person;
 
 /** Who is away in a drill, and so may say nothing in its incident and its runs. */
 public interface Absences {

@@ -1,8 +1,9 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.record.Mode;
-import dev.tasuki.storm.StormAsk;
-import dev.tasuki.storm.StormLimits;
+import dev.tasuki.runs.breaker.StormAsk;
+import dev.tasuki.runs.breaker.StormLimits;
+import dev.tasuki.starter.breaker.StormShare;
 import java.time.Instant;
 import java.util.List;
 
@@ -25,7 +26,7 @@ public record AlertStart(
     things = List.copyOf(things);
   }
 
-  StormAsk ask(List<String> causes, StormLimits limits) {
+  public StormAsk ask(List<String> causes, StormLimits limits) {
     return new StormAsk(
         runbook(),
         start.id(),
@@ -38,7 +39,7 @@ public record AlertStart(
         share.reserve(limits));
   }
 
-  String runbook() {
+  public String runbook() {
     return start.runbook().definition().id();
   }
 }

@@ -1,10 +1,11 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.namespace.replay.RunReplay;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.run.RunView;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.workflows.namespace.replay.RunReplay;
 import io.temporal.api.enums.v1.HistoryEventFilterType;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.WorkflowExecutionTerminatedEventAttributes;

@@ -1,17 +1,20 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.api.StartRequest;
 import dev.tasuki.catalogue.TargetKind;
-import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.message.ShortText;
-import dev.tasuki.pinned.PinnedRunbook;
+import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.starter.library.NeededSystems;
+import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.ring.RingRunbook;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.ShortText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -72,16 +75,16 @@ public final class ConfiguredTargets {
   }
 
   /** A cluster or account by its name, as a step may name it; a cluster where both have it. */
-  Optional<Target> named(String name) {
+  public Optional<Target> named(String name) {
     return lookup.find(name);
   }
 
-  List<Target> all() {
+  public List<Target> all() {
     return lookup.all();
   }
 
-  /** The names of all of them, for people. */
-  String names() {
+  /** The names of all of them, for users. */
+  public String names() {
     SortedSet<String> all = new TreeSet<>(configuration.clusters().keySet());
     all.addAll(configuration.accounts().keySet());
     return all.isEmpty() ? "(none is configured)" : ShortText.of(String.join(", ", all), 300);

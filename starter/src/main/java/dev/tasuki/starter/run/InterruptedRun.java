@@ -1,14 +1,14 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.message.Text;
-import dev.tasuki.run.CleanUp;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.RunView.Change;
-import dev.tasuki.run.StepState;
-import dev.tasuki.run.StepView;
-import dev.tasuki.run.UndoState;
+import dev.tasuki.runs.view.CleanUp;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.RunView.Change;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

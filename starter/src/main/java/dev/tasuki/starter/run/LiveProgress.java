@@ -1,11 +1,11 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.message.Text;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.StepState;
-import dev.tasuki.run.StepView;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.StepView;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import io.temporal.api.workflow.v1.PendingActivityInfo;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DataConverterException;
@@ -52,7 +52,7 @@ final class LiveProgress {
           ? Optional.of(Bounded.line(line, LONGEST))
           : Optional.empty();
     } catch (DataConverterException | RunbookException e) {
-      // Some other kind of activity, or more than a line: what it says of itself is not for people.
+      // Some other kind of activity, or more than a line: what it says of itself is not for users.
       return Optional.empty();
     }
   }

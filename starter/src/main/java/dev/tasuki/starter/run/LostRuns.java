@@ -1,6 +1,6 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.journal.UsedIds;
+import dev.tasuki.protocol.journal.UsedIds;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.stream.Stream;

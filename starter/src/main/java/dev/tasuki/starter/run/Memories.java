@@ -1,10 +1,10 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.attempt.Notice;
-import dev.tasuki.json.Json;
-import dev.tasuki.memory.MemoryWorkflow;
-import dev.tasuki.memory.Remembered;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.protocol.notice.Notice;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.memory.MemoryWorkflow;
+import dev.tasuki.workflows.memory.Remembered;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
 import java.time.Duration;
@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * What all starters remember, in Temporal: which alerts had their run, and what people were told.
+ * What all starters remember, in Temporal: which alerts had their run, and what users were told.
  * Thread-safe.
  */
 public final class Memories {
-  /** People are told again after a quiet day: Alertmanager repeats an alert every few hours. */
+  /** Users are told again after a quiet day: Alertmanager repeats an alert every few hours. */
   private static final Duration TOLD = Duration.ofDays(1);
 
   /** Longer than Alertmanager can wait before it repeats an alert. */
@@ -46,7 +46,7 @@ public final class Memories {
       };
 
   /**
-   * @param announce whether people are told in chat
+   * @param announce whether users are told in chat
    * @param nanos a clock that only goes on
    */
   public Memories(
@@ -71,9 +71,9 @@ public final class Memories {
   }
 
   /**
-   * Tells people of something that does not work, unless they were told of it.
+   * Tells users of something that does not work, unless they were told of it.
    *
-   * @param kind equal for what people are told once
+   * @param kind equal for what users are told once
    */
   public void tell(Notice notice, List<String> kind) {
     if (announce) {

@@ -5,9 +5,9 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.run.RunView;
-import dev.tasuki.storm.AdmittedStart;
-import dev.tasuki.storm.StormBoard;
+import dev.tasuki.runs.breaker.AdmittedStart;
+import dev.tasuki.runs.breaker.StormBoard;
+import dev.tasuki.runs.view.RunView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Which runs may have made an alert: those on the same target that had changed something before it
  * began, and that were open then or over for less than they take to settle. Thread-safe.
  */
-final class RunCauses {
+public final class RunCauses {
   private static final Logger LOG = LoggerFactory.getLogger(RunCauses.class);
 
   /** The last of them say all: what led to those is remembered with them. */
@@ -58,7 +58,7 @@ final class RunCauses {
   /**
    * @param nanos a clock that only goes on
    */
-  RunCauses(TemporalRuns temporal, LongSupplier nanos) {
+  public RunCauses(TemporalRuns temporal, LongSupplier nanos) {
     this.temporal = temporal;
     this.nanos = nanos;
     this.unread =
@@ -78,7 +78,7 @@ final class RunCauses {
    * Gives the ids of those runs, the oldest first, by when an alert began and how long runs take to
    * settle. It reads each run once, and is for one thread.
    */
-  BiFunction<Instant, Duration, List<String>> on(StormBoard board) {
+  public BiFunction<Instant, Duration, List<String>> on(StormBoard board) {
     long began = nanos.getAsLong();
     Map<String, Changes> read = new HashMap<>();
     return (since, settle) ->

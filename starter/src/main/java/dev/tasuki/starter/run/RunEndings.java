@@ -2,7 +2,8 @@ package dev.tasuki.starter.run;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.run.RunState;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.starter.run.listing.ListedRun;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Objects;

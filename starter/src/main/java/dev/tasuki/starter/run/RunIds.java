@@ -1,8 +1,8 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.incident.RestrictedIds;
-import dev.tasuki.json.Json;
-import dev.tasuki.record.WorkflowIds;
+import dev.tasuki.incidents.model.RestrictedIds;
+import dev.tasuki.runs.signed.WorkflowIds;
+import dev.tasuki.values.json.Json;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ public final class RunIds {
   }
 
   /** The last part of an id; empty if the text is no run's id. */
-  static Optional<String> hashOf(String id) {
+  public static Optional<String> hashOf(String id) {
     int colon = id.lastIndexOf(':');
     String hash = id.substring(colon + 1);
     return colon > 0 && hash.length() == HASH_LENGTH ? Optional.of(hash) : Optional.empty();
@@ -60,7 +60,7 @@ public final class RunIds {
   /**
    * Whether this is a whole id; that of a child run is its parent's with the step's path behind.
    */
-  static boolean isWhole(String text) {
+  public static boolean isWhole(String text) {
     return Stream.of(text.split(":", -1)).skip(1).anyMatch(part -> part.length() == HASH_LENGTH);
   }
 

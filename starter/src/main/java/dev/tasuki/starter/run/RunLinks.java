@@ -1,8 +1,8 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.api.Links;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.WebUi;
+import dev.tasuki.protocol.api.Links;
 
 /** Where to look at a run. */
 public final class RunLinks {

@@ -1,17 +1,18 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.api.StartRequest;
-import dev.tasuki.configuration.IncidentSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.incident.IncidentIds;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.incident.RestrictedIds;
-import dev.tasuki.policy.IncidentNames;
+import dev.tasuki.configuration.incident.IncidentSettings;
+import dev.tasuki.incidents.model.IncidentIds;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.model.RestrictedIds;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Occasion;
-import dev.tasuki.record.Person;
+import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.protocol.policy.IncidentNames;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.starter.incident.TemporalIncidents;
 import dev.tasuki.starter.text.Bounded;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -98,7 +99,7 @@ public final class RunOccasions {
    * The person as they decide in a run: in {@code @commander} while they command its incident.
    * Where no worker says who does, they are not.
    */
-  Person deciding(Person person, Optional<String> incident) {
+  public Person deciding(Person person, Optional<String> incident) {
     if (commanderIsGroup || incident.isEmpty() || !commands(person, incident.get())) {
       return person;
     }

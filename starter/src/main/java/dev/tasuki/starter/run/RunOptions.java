@@ -1,13 +1,13 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.message.Messages;
-import dev.tasuki.record.AlertOrigin;
-import dev.tasuki.record.StartRecord;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.starter.text.MarkdownText;
-import dev.tasuki.workflow.RunMemo;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.workflows.run.TaskQueues;
+import dev.tasuki.workflows.run.memo.RunMemo;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
 import io.temporal.api.enums.v1.WorkflowIdReusePolicy;
 import io.temporal.client.WorkflowOptions;

@@ -1,34 +1,44 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.api.Links;
-import dev.tasuki.api.PlanAnswer;
-import dev.tasuki.api.RunPage;
-import dev.tasuki.api.StartAnswer;
-import dev.tasuki.api.StartRequest;
-import dev.tasuki.configuration.Verb;
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.library.BundleOrigin;
-import dev.tasuki.pinned.PinnedRunbook;
-import dev.tasuki.policy.Allowances;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.Links;
+import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Mode;
-import dev.tasuki.record.Occasion;
-import dev.tasuki.record.Person;
-import dev.tasuki.record.Signed;
-import dev.tasuki.record.StartRecord;
 import dev.tasuki.record.Target;
-import dev.tasuki.run.ChatNotes;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.signature.Signer;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.library.BundleOrigin;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.view.ChatNotes;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.library.Runbooks;
+import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.starter.plan.PlannedGates;
+import dev.tasuki.starter.plan.Plans;
+import dev.tasuki.starter.ring.RingRunbook;
+import dev.tasuki.starter.run.listing.ListedRun;
+import dev.tasuki.starter.run.listing.RunFilter;
+import dev.tasuki.starter.run.listing.RunIndex;
+import dev.tasuki.starter.run.listing.SearchableNamespace;
 import dev.tasuki.starter.text.Bounded;
-import dev.tasuki.workflow.RunAttributes;
-import dev.tasuki.workflow.RunInput;
-import dev.tasuki.workflow.RunTags;
-import dev.tasuki.workflow.chat.LastNewsWorkflow;
+import dev.tasuki.workflows.run.RunAttributes;
+import dev.tasuki.workflows.run.RunInput;
+import dev.tasuki.workflows.run.RunTags;
+import dev.tasuki.workflows.run.slack.FinalUpdateWorkflow;
 import io.temporal.common.SearchAttributes;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -276,7 +286,7 @@ public final class Runs {
     boolean delivered =
         view.state().ended()
             && ChatNotes.isBehind(view)
-            && temporal.presence(LastNewsWorkflow.idOf(view.firstRunId())) == Presence.OVER;
+            && temporal.presence(FinalUpdateWorkflow.idOf(view.firstRunId())) == Presence.OVER;
     return new RunPage(delivered ? ChatNotes.caughtUp(view) : view, links.of(id), yours);
   }
 

@@ -40,7 +40,7 @@ public final class TemporalFailures {
   }
 
   /** A failure of a call that a worker answers. */
-  static RunbookException ofWorker(RuntimeException failure, String run, String unanswered) {
+  public static RunbookException ofWorker(RuntimeException failure, String run, String unanswered) {
     Optional<RunbookException> known = reported(failure).or(() -> ofCall(failure, run));
     return known.orElseGet(
         () ->
@@ -94,7 +94,7 @@ public final class TemporalFailures {
   }
 
   /** The lines of a refusal behind its first one: what differs. */
-  static List<String> differences(RunbookException refusal) {
+  public static List<String> differences(RunbookException refusal) {
     return String.valueOf(refusal.getMessage())
         .lines()
         .skip(1)
@@ -105,7 +105,7 @@ public final class TemporalFailures {
   }
 
   private static Optional<RunbookException> ofCall(RuntimeException failure, String run) {
-    // The payload store's trouble comes as the cause of the client's.
+    // The payload store's failure comes as the cause of the client's.
     for (Throwable at = failure; at != null; at = at.getCause()) {
       if (at instanceof RunbookException ours) {
         return Optional.of(ours);
@@ -131,7 +131,7 @@ public final class TemporalFailures {
     return Optional.empty();
   }
 
-  static RunbookException unknownRun(String run) {
+  public static RunbookException unknownRun(String run) {
     return new RunbookException(
         RunbookError.RUN_UNKNOWN,
         "no run \""
@@ -154,7 +154,7 @@ public final class TemporalFailures {
     return false;
   }
 
-  static Optional<Status.Code> status(Throwable failure) {
+  public static Optional<Status.Code> status(Throwable failure) {
     for (Throwable at = failure; at != null; at = at.getCause()) {
       if (at instanceof StatusRuntimeException status) {
         return Optional.of(status.getStatus().getCode());

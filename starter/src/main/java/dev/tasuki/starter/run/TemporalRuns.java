@@ -1,18 +1,19 @@
 package dev.tasuki.starter.run;
 
 import com.google.common.util.concurrent.Striped;
-import dev.tasuki.lock.LockState;
-import dev.tasuki.lock.LockWorkflow;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
 import dev.tasuki.record.Target;
-import dev.tasuki.review.ReviewWorkflow;
-import dev.tasuki.run.ReviewView;
-import dev.tasuki.run.RunView;
-import dev.tasuki.workflow.RunInput;
-import dev.tasuki.workflow.RunOperations;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.ReviewView;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.run.listing.ListedRun;
+import dev.tasuki.workflows.lock.LockState;
+import dev.tasuki.workflows.lock.LockWorkflow;
+import dev.tasuki.workflows.review.ReviewWorkflow;
+import dev.tasuki.workflows.run.RunInput;
+import dev.tasuki.workflows.run.RunOperations;
 import io.grpc.Context;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.api.workflow.v1.WorkflowExecutionInfo;
@@ -89,7 +90,7 @@ public final class TemporalRuns {
     }
   }
 
-  WorkflowExecutionDescription describe(String id) {
+  public WorkflowExecutionDescription describe(String id) {
     try {
       return client.newUntypedWorkflowStub(id).describe();
     } catch (RuntimeException e) {
@@ -98,7 +99,7 @@ public final class TemporalRuns {
   }
 
   /** Whether there is a workflow of this id, open or closed. */
-  Runs.Presence presence(String id) {
+  public Runs.Presence presence(String id) {
     try {
       return describe(id).getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
           ? Runs.Presence.OPEN
@@ -120,7 +121,7 @@ public final class TemporalRuns {
    * @param open whether it goes on
    * @param restrictedTo the only group that may know of it; empty for everybody
    */
-  record Known(
+  public record Known(
       String firstRunId,
       String runbook,
       String target,
@@ -129,13 +130,13 @@ public final class TemporalRuns {
       boolean open,
       String restrictedTo,
       Optional<String> incident) {
-    boolean hiddenFrom(Person person) {
+    public boolean hiddenFrom(Person person) {
       return !restrictedTo.isEmpty() && !person.groups().contains(restrictedTo);
     }
   }
 
   /** A restricted run is unknown to a person outside its group. */
-  Known known(Person person, String id) {
+  public Known known(Person person, String id) {
     Known known = known(id);
     if (known.hiddenFrom(person)) {
       throw TemporalFailures.unknownRun(id);
@@ -143,7 +144,7 @@ public final class TemporalRuns {
     return known;
   }
 
-  Known known(String id) {
+  public Known known(String id) {
     WorkflowExecutionDescription found = describe(id);
     WorkflowExecutionInfo info = found.getRawDescription().getWorkflowExecutionInfo();
     ListedRun listed = new ListedRun(found);
@@ -168,7 +169,7 @@ public final class TemporalRuns {
   }
 
   /** What visibility knows, in its own order; at most {@code limit}. */
-  List<WorkflowExecutionMetadata> list(String query, int limit) {
+  public List<WorkflowExecutionMetadata> list(String query, int limit) {
     return found(query, all -> all.limit(limit).toList());
   }
 
@@ -178,13 +179,13 @@ public final class TemporalRuns {
    * @param searched runs that are looked at, at most
    * @param limit of those that are wanted
    */
-  List<ListedRun> list(String query, int searched, Predicate<ListedRun> wanted, int limit) {
+  public List<ListedRun> list(String query, int searched, Predicate<ListedRun> wanted, int limit) {
     return found(
         query, all -> all.limit(searched).map(ListedRun::new).filter(wanted).limit(limit).toList());
   }
 
   /** Likewise among the runs that somebody may view; the others do not count as looked at. */
-  List<ListedRun> list(
+  public List<ListedRun> list(
       String query,
       Predicate<ListedRun> visible,
       int searched,
@@ -211,7 +212,7 @@ public final class TemporalRuns {
   }
 
   /** How many there are in visibility. */
-  long count(String query) {
+  public long count(String query) {
     try {
       return client.countWorkflows(query).getCount();
     } catch (RuntimeException e) {
@@ -285,7 +286,7 @@ public final class TemporalRuns {
   }
 
   /** A lock, as it stands; one that nobody has or wants is free. */
-  LockState lock(String key) {
+  public LockState lock(String key) {
     String id = LockWorkflow.idOf(key);
     try {
       return client.newUntypedWorkflowStub(id).query(LockWorkflow.STATE, LockState.class);
@@ -299,7 +300,7 @@ public final class TemporalRuns {
     }
   }
 
-  ReviewView review(String run) {
+  public ReviewView review(String run) {
     String id = ReviewWorkflow.idOf(run);
     try {
       return client.newUntypedWorkflowStub(id).query(ReviewWorkflow.VIEW, ReviewView.class);
@@ -313,7 +314,7 @@ public final class TemporalRuns {
    *
    * @param clickId becomes the update id: the same click sent twice is one update
    */
-  Answer update(String id, String name, String clickId, Object record) {
+  public Answer update(String id, String name, String clickId, Object record) {
     Semaphore lane = lanes.get(id);
     acquire(lane, id);
     try {
@@ -350,7 +351,7 @@ public final class TemporalRuns {
   }
 
   /** What a worker answers in time to something that is sent to a workflow. */
-  <R> R inTime(String id, String unanswered, Callable<R> call) {
+  public <R> R inTime(String id, String unanswered, Callable<R> call) {
     try {
       return within(patience, call);
     } catch (RuntimeException e) {
@@ -359,7 +360,7 @@ public final class TemporalRuns {
   }
 
   /** Ends all that is asked of Temporal inside after this time, and earlier where that says so. */
-  <R> R within(Duration time, Callable<R> call) {
+  public <R> R within(Duration time, Callable<R> call) {
     try (Context.CancellableContext bounded =
         Context.current().withDeadlineAfter(time.toMillis(), TimeUnit.MILLISECONDS, deadlines)) {
       return bounded.call(call);
@@ -371,7 +372,7 @@ public final class TemporalRuns {
   }
 
   /** Leaves a signal in a run's history, for whichever worker comes next. */
-  void signal(String id, String name, Object... records) {
+  public void signal(String id, String name, Object... records) {
     try {
       client.newUntypedWorkflowStub(id).signal(name, records);
     } catch (RuntimeException e) {

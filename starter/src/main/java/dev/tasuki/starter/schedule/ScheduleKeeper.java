@@ -1,12 +1,12 @@
 package dev.tasuki.starter.schedule;
 
-import dev.tasuki.attempt.Notice;
-import dev.tasuki.journal.Journal;
-import dev.tasuki.journal.JournalEntry;
-import dev.tasuki.library.BundleOrigin;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.notice.Notice;
+import dev.tasuki.runbook.library.BundleOrigin;
+import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.run.Memories;
-import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.schedule.TemporalSchedules.Adjustment;
 import dev.tasuki.starter.schedule.TemporalSchedules.Operation;
 import dev.tasuki.starter.text.Bounded;

@@ -2,16 +2,16 @@ package dev.tasuki.starter.schedule;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.message.Messages;
-import dev.tasuki.message.TerminalLanguage;
-import dev.tasuki.namespace.Namespace;
-import dev.tasuki.problem.ErrorText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.run.TerminalText;
-import dev.tasuki.starter.run.LibraryRunbooks;
-import dev.tasuki.starter.run.Runbooks;
-import dev.tasuki.trigger.ScheduleTimes;
+import dev.tasuki.runbook.trigger.ScheduleTimes;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.starter.library.LibraryRunbooks;
+import dev.tasuki.starter.library.Runbooks;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.TerminalLanguage;
+import dev.tasuki.values.problem.ErrorText;
+import dev.tasuki.workflows.namespace.Namespace;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ public final class SchedulePlanApplication {
 
   /** Ends with 1 where a schedule is refused or a file is left out. */
   public static void main(String[] arguments) {
-    System.setProperty("logback.configurationFile", "dev/tasuki/checkup/logback.xml");
+    System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
     TreeMap<String, String> environment = new TreeMap<>(System.getenv());
     // The command line has read the same file, and found it right.
     TasukiConfiguration configuration =

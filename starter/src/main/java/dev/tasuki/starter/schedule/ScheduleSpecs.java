@@ -1,10 +1,10 @@
 package dev.tasuki.starter.schedule;
 
 import com.google.protobuf.util.Durations;
-import dev.tasuki.definition.Schedule.Overlap;
-import dev.tasuki.trigger.CronFields;
-import dev.tasuki.trigger.ScheduleTimes;
-import dev.tasuki.workflow.TaskQueues;
+import dev.tasuki.runbook.definition.Schedule.Overlap;
+import dev.tasuki.runbook.trigger.CronFields;
+import dev.tasuki.runbook.trigger.ScheduleTimes;
+import dev.tasuki.workflows.run.TaskQueues;
 import io.temporal.api.common.v1.WorkflowType;
 import io.temporal.api.enums.v1.ScheduleOverlapPolicy;
 import io.temporal.api.enums.v1.TaskQueueKind;
@@ -29,7 +29,7 @@ final class ScheduleSpecs {
 
   private ScheduleSpecs() {}
 
-  /** With the pause that people have set in {@code state}, if any. */
+  /** With the pause that users have set in {@code state}, if any. */
   static Schedule of(WantedSchedule wanted, ScheduleState state, Instant now) {
     ScheduleState.Builder kept = ScheduleState.newBuilder();
     if (state.getPaused() && !state.getNotes().equals(PAUSED_IN_RUNBOOK)) {

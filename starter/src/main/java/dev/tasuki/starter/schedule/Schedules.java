@@ -1,20 +1,20 @@
 package dev.tasuki.starter.schedule;
 
-import dev.tasuki.api.ScheduleRequest;
-import dev.tasuki.api.ScheduleSummary;
-import dev.tasuki.api.ScheduleSummary.State;
 import dev.tasuki.configuration.ReadinessSettings;
-import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.Verb;
-import dev.tasuki.journal.Journal;
-import dev.tasuki.journal.JournalEntry;
-import dev.tasuki.policy.Allowances;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
+import dev.tasuki.protocol.api.ScheduleRequest;
+import dev.tasuki.protocol.api.ScheduleSummary;
+import dev.tasuki.protocol.api.ScheduleSummary.State;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.text.Bounded;
 import io.temporal.api.schedule.v1.Schedule;
@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Shows schedules to people, who pause and resume them. */
+/** Shows schedules to users, who pause and resume them. */
 @Singleton
 public final class Schedules {
   private final WantedSchedules wanted;

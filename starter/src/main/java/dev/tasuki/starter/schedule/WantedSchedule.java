@@ -1,10 +1,10 @@
 package dev.tasuki.starter.schedule;
 
-import dev.tasuki.definition.Schedule;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.WorkflowIds;
+import dev.tasuki.runbook.definition.Schedule;
+import dev.tasuki.runbook.trigger.ScheduleTimes;
+import dev.tasuki.runs.signed.WorkflowIds;
 import dev.tasuki.starter.run.RunStart;
-import dev.tasuki.trigger.ScheduleTimes;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;

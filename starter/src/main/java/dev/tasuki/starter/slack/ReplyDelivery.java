@@ -1,8 +1,6 @@
 package dev.tasuki.starter.slack;
 
-import dev.tasuki.blockkit.SlackText;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.Messages;
+import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.starter.slack.dialog.Dialogs;
 import dev.tasuki.starter.slack.dialog.SlackReply;
 import dev.tasuki.starter.slack.dialog.SlackReply.Mistakes;
@@ -11,6 +9,8 @@ import dev.tasuki.starter.slack.dialog.SlackReply.Options;
 import dev.tasuki.starter.slack.dialog.SlackReply.Refused;
 import dev.tasuki.starter.slack.dialog.SlackReply.Said;
 import dev.tasuki.starter.slack.dialog.SlackRequest;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,19 +1,19 @@
 package dev.tasuki.starter.slack;
 
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.policy.Allowances;
-import dev.tasuki.signature.Signer;
-import dev.tasuki.slackapp.SlackApp;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.identity.Identities;
 import dev.tasuki.starter.incident.Incidents;
-import dev.tasuki.starter.run.Decisions;
-import dev.tasuki.starter.run.RunLocks;
+import dev.tasuki.starter.library.Runbooks;
+import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
-import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.run.Runs;
-import dev.tasuki.starter.run.Switching;
 import dev.tasuki.starter.slack.dialog.RunService;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Context;

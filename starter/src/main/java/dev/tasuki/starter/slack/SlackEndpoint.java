@@ -2,14 +2,12 @@ package dev.tasuki.starter.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.blockkit.SlackText;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.Messages;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Person;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.starter.slack.dialog.Declined;
 import dev.tasuki.starter.slack.dialog.Dialogs;
 import dev.tasuki.starter.slack.dialog.IncidentService;
@@ -17,6 +15,8 @@ import dev.tasuki.starter.slack.dialog.PersonRequest;
 import dev.tasuki.starter.slack.dialog.RunService;
 import dev.tasuki.starter.slack.dialog.SlackReply;
 import dev.tasuki.starter.slack.dialog.SlackRequest;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -45,7 +45,7 @@ public final class SlackEndpoint implements AutoCloseable {
   private final Settings settings;
   private final Optional<SlackSignature> signature;
   private final SlackCalls calls;
-  private final SlackPeople people;
+  private final SlackMembers people;
   private final Dialogs dialogs;
   private final Optional<SlackSocket> socket;
   private final Semaphore places = new Semaphore(MOST_AT_ONCE);
@@ -84,7 +84,7 @@ public final class SlackEndpoint implements AutoCloseable {
                     () -> slack.signingSecrets().stream().map(secrets::find).toList(),
                     settings.clock()));
     this.calls = new SlackCalls(slack.api(), () -> secrets.find(slack.botToken()));
-    this.people = new SlackPeople(settings, calls);
+    this.people = new SlackMembers(settings, calls);
     this.dialogs = new Dialogs(service, incidents, settings.configuration(), settings.clock());
     this.socket =
         slack

@@ -2,7 +2,7 @@ package dev.tasuki.starter.slack;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.slackapp.SlackApp;
+import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.text.BodyLimit;
 import io.micronaut.http.HttpRequest;

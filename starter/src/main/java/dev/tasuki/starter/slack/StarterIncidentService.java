@@ -1,16 +1,16 @@
 package dev.tasuki.starter.slack;
 
-import dev.tasuki.incident.IncidentCommand;
-import dev.tasuki.incident.IncidentOpening;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
+import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentOpening;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.slack.dialog.IncidentService;
 import java.util.List;
 import java.util.Optional;
 
-/** Passes what people do in Slack on to the same service that the API calls. */
+/** Passes what users do in Slack on to the same service that the API calls. */
 record StarterIncidentService(Incidents incidents) implements IncidentService {
   @Override
   public IncidentView open(Person person, IncidentOpening opening, String clickId) {

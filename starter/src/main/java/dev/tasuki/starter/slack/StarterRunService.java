@@ -1,27 +1,27 @@
 package dev.tasuki.starter.slack;
 
-import dev.tasuki.api.AnswerRequest;
-import dev.tasuki.api.CommandRequest;
-import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.api.PlanAnswer;
-import dev.tasuki.api.RunPage;
-import dev.tasuki.api.RunSummary;
-import dev.tasuki.api.StartAnswer;
-import dev.tasuki.api.StartRequest;
-import dev.tasuki.api.SwitchRequest;
-import dev.tasuki.check.CheckedRunbook;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
+import dev.tasuki.protocol.api.AnswerRequest;
+import dev.tasuki.protocol.api.CommandRequest;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.record.Target;
-import dev.tasuki.run.RunState;
-import dev.tasuki.starter.run.Decisions;
-import dev.tasuki.starter.run.RunFilter;
-import dev.tasuki.starter.run.RunIndex;
-import dev.tasuki.starter.run.RunLocks;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.library.Runbooks;
+import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
-import dev.tasuki.starter.run.Runbooks;
 import dev.tasuki.starter.run.Runs;
-import dev.tasuki.starter.run.Switching;
+import dev.tasuki.starter.run.listing.RunFilter;
+import dev.tasuki.starter.run.listing.RunIndex;
 import dev.tasuki.starter.slack.dialog.RunService;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Passes what people do in Slack on to the same services that the API calls. */
+/** Passes what users do in Slack on to the same services that the API calls. */
 record StarterRunService(
     Runs runs,
     Decisions decisions,

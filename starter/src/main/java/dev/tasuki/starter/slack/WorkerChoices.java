@@ -1,12 +1,12 @@
 package dev.tasuki.starter.slack;
 
-import dev.tasuki.attempt.ChoicesRequest;
-import dev.tasuki.policy.Allowances;
-import dev.tasuki.record.Person;
+import dev.tasuki.protocol.activity.ChoicesRequest;
+import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
-import dev.tasuki.signature.Signer;
-import dev.tasuki.workflow.TaskQueues;
-import dev.tasuki.workflow.chat.ChoicesWorkflow;
+import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.workflows.run.TaskQueues;
+import dev.tasuki.workflows.run.slack.ChoicesWorkflow;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowException;
 import io.temporal.client.WorkflowOptions;

@@ -1,8 +1,8 @@
 package dev.tasuki.starter.text;
 
-import dev.tasuki.message.ShortText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.ShortText;
 
 /** Text of a bounded length. */
 public final class Bounded {

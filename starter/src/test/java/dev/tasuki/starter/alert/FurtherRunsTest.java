@@ -2,9 +2,9 @@ package dev.tasuki.starter.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.starter.source.Alert;
-import dev.tasuki.trigger.AlertPlace;
-import dev.tasuki.trigger.AlertSeverity;
+import dev.tasuki.runbook.trigger.AlertPlace;
+import dev.tasuki.runbook.trigger.AlertSeverity;
+import dev.tasuki.starter.alert.source.Alert;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.tasuki.starter.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.AlertEntry;
+import dev.tasuki.protocol.api.AlertEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

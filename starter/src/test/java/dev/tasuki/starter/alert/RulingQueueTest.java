@@ -2,7 +2,7 @@ package dev.tasuki.starter.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.trigger.AlertSeverity;
+import dev.tasuki.runbook.trigger.AlertSeverity;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.api.AnswerRequest;
-import dev.tasuki.incident.IncidentOpening;
-import dev.tasuki.incident.rule.IncidentSeverity;
+import dev.tasuki.incidents.model.IncidentOpening;
+import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.AnswerRequest;
 import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package dev.tasuki.starter.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.util.Map;
 import java.util.stream.Collectors;
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.run.RunState;
-import dev.tasuki.starter.run.Overview;
-import dev.tasuki.workflow.Waiting;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.starter.run.listing.Overview;
+import dev.tasuki.workflows.run.memo.Waiting;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package dev.tasuki.starter.incident;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
-import dev.tasuki.check.CheckedRunbook;
-import dev.tasuki.incident.WantedDiagnoses;
-import dev.tasuki.library.Library;
+import dev.tasuki.incidents.model.WantedDiagnoses;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.library.Library;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

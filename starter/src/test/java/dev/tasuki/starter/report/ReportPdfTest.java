@@ -2,7 +2,7 @@ package dev.tasuki.starter.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.incident.text.IncidentText;
+import dev.tasuki.incidents.text.IncidentText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,11 +3,11 @@ package dev.tasuki.starter.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.tasuki.configuration.IncidentSettings.SummaryModel;
-import dev.tasuki.configuration.SecretReference;
-import dev.tasuki.incident.text.IncidentText;
-import dev.tasuki.incident.text.Wording;
-import dev.tasuki.json.Json;
+import dev.tasuki.configuration.incident.IncidentSettings.SummaryModel;
+import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.incidents.text.Wording;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,8 +2,8 @@ package dev.tasuki.starter.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.api.CommandRequest;
-import dev.tasuki.record.WayOn;
+import dev.tasuki.protocol.api.CommandRequest;
+import dev.tasuki.runs.signed.WayOn;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

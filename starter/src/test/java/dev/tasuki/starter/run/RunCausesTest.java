@@ -2,8 +2,8 @@ package dev.tasuki.starter.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.storm.AdmittedStart;
-import dev.tasuki.storm.StormBoard;
+import dev.tasuki.runs.breaker.AdmittedStart;
+import dev.tasuki.runs.breaker.StormBoard;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.testing.TestWorkflowEnvironment;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.tasuki.starter.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.message.ShortText;
+import dev.tasuki.values.message.ShortText;
 import org.junit.jupiter.api.Test;
 
 final class OutsideTextTest {

@@ -1,11 +1,11 @@
 package dev.tasuki.worker.doctor;
 
-import dev.tasuki.checkup.CheckupReport;
-import dev.tasuki.checkup.Checkups;
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.configuration.Secrets;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.message.TerminalLanguage;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.protocol.doctor.CheckupReport;
+import dev.tasuki.protocol.doctor.Checkups;
+import dev.tasuki.values.message.TerminalLanguage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +23,7 @@ public final class WorkerDoctorApplication {
   private WorkerDoctorApplication() {}
 
   public static void main(String[] arguments) throws IOException {
-    System.setProperty("logback.configurationFile", "dev/tasuki/checkup/logback.xml");
+    System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
     TreeMap<String, String> environment = new TreeMap<>(System.getenv());
     Optional<TasukiConfiguration> configuration =
         ConfigurationReader.read(Path.of(arguments[0]), environment).configuration();

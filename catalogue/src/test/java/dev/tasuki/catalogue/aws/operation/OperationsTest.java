@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.ContractSchema.Output;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.aws.CallAws;
-import dev.tasuki.type.ValueType;
+import dev.tasuki.values.type.ValueType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema.Input;
-import dev.tasuki.type.ValueType;
+import dev.tasuki.values.type.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

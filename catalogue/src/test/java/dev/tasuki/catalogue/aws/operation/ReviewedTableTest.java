@@ -7,7 +7,7 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.aws.operation.ReviewedRow.RowRead;
-import dev.tasuki.yaml.SourceText;
+import dev.tasuki.values.yaml.SourceText;
 import java.io.File;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Holds the table against the models. Its expressions are held in {@code ReviewedLooksTest}. */
+/** Holds the table against the models. Its expressions are held in {@code ReviewedPreviewsTest}. */
 class ReviewedTableTest {
   /** Their models list no or few error codes. */
   private static final Set<String> WITHOUT_CODES = Set.of("ec2", "s3");

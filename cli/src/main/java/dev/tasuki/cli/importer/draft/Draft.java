@@ -5,7 +5,7 @@ import static dev.tasuki.cli.importer.draft.DraftStep.map;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.message.Messages;
+import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -150,7 +150,7 @@ public final class Draft {
     }
     if (facts.risk().atLeast(Risk.IRREVERSIBLE)
         && steps.stream().noneMatch(step -> step.keys.containsKey("evidence"))) {
-      DraftStep read = standIn(change.id() + "-evidence", false);
+      DraftStep read = fake(change.id() + "-evidence", false);
       read.set("evidence", text("evidence.caller")).decide(text("todo.evidence"));
       if (change.keys.containsKey("target")) {
         read.set("target", change.keys.get("target"));
@@ -160,7 +160,7 @@ public final class Draft {
   }
 
   /** A read that works anywhere, where the checker needs one and the file names none. */
-  DraftStep standIn(String id, boolean onCluster) {
+  DraftStep fake(String id, boolean onCluster) {
     return onCluster
         ? DraftStep.action(id(id), "kubernetes.health", map("endpoint", "readyz"))
         : DraftStep.action(

@@ -4,7 +4,7 @@ package dev.tasuki.cli.importer.draft;
  * A command, or a step of another system, as the imported file has it.
  *
  * @param number from {@link Draft#nextOrigin}: the same each time the file is read
- * @param place where it stands, for people
+ * @param place where it stands, for users
  * @param written as it is written
  * @param filled the same with its variables as expressions ({@link DraftText})
  */

@@ -1,6 +1,6 @@
 package dev.tasuki.cli.importer.draft;
 
-import dev.tasuki.message.ShortText;
+import dev.tasuki.values.message.ShortText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

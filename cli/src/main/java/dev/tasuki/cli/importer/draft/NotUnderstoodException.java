@@ -1,6 +1,6 @@
 package dev.tasuki.cli.importer.draft;
 
-import dev.tasuki.message.Messages;
+import dev.tasuki.values.message.Messages;
 
 /** Why something is no action, or a file no draft: a key of this package's texts, and its words. */
 public final class NotUnderstoodException extends RuntimeException {

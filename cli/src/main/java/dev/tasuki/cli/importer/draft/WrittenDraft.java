@@ -1,9 +1,9 @@
 package dev.tasuki.cli.importer.draft;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.problem.Problem;
-import dev.tasuki.problem.ProblemText;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.problem.ProblemText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,7 +38,7 @@ public final class WrittenDraft {
     markUnverified();
     if (draft.objections.waitMissing && all.stream().anyMatch(WrittenDraft::disrupts)) {
       steps.add(
-          draft.standIn("effect", cluster).until("true", "1m").decide(draft.text("todo.standIn")));
+          draft.fake("effect", cluster).until("true", "1m").decide(draft.text("todo.standIn")));
       steps.add(draft.ask("confirm", draft.text("ask.effect"), Map.of()));
     }
     yaml.comment("", draft.text("head", DraftText.line(source, 200)));
@@ -56,9 +56,9 @@ public final class WrittenDraft {
     if (all.stream().anyMatch(step -> step.keys.containsKey("gate"))) {
       yaml.entry("", "lock", id);
     }
-    DraftYaml trial = new DraftYaml();
-    trial.entry("", "steps", steps);
-    String uses = trial.text().replaceAll("(?m)^\\x20*#\\x20(?!.*\\$\\{params).*$", "");
+    DraftYaml simulation = new DraftYaml();
+    simulation.entry("", "steps", steps);
+    String uses = simulation.text().replaceAll("(?m)^\\x20*#\\x20(?!.*\\$\\{params).*$", "");
     Set<String> numbers = parameters(uses);
     yaml.entry("", "steps", steps);
     if (!body.after().isEmpty()) {

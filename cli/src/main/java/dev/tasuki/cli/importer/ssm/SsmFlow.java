@@ -9,7 +9,7 @@ import dev.tasuki.cli.importer.draft.DraftStep;
 import dev.tasuki.cli.importer.draft.DraftStep.Condition;
 import dev.tasuki.cli.importer.draft.DraftText;
 import dev.tasuki.cli.importer.draft.NotUnderstoodException;
-import dev.tasuki.yaml.YamlWriter;
+import dev.tasuki.values.yaml.YamlWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

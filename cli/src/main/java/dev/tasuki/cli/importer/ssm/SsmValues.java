@@ -122,7 +122,7 @@ final class SsmValues {
                             () -> new NotUnderstoodException("why.reference", found.group()))));
   }
 
-  /** For people: references that are not known stay as they are. */
+  /** For users: references that are not known stay as they are. */
   String filled(String text) {
     return REFERENCE
         .matcher(text)

@@ -12,7 +12,7 @@ record AnswerRule(
     JsonNode answer,
     boolean fill,
     Optional<Long> pageSize,
-    PlayedError error) {
+    SimulatedError error) {
   /** The key that names the resource. */
   enum ResourceVerb {
     RESOURCE,

@@ -1,24 +1,24 @@
 package dev.tasuki.sandbox.aws.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.message.Messages;
-import dev.tasuki.problem.Place;
-import dev.tasuki.problem.ProblemRenderer;
-import dev.tasuki.problem.Problems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.aws.wire.WireOperation;
-import dev.tasuki.yaml.SourceText;
-import dev.tasuki.yaml.SourceTexts;
-import dev.tasuki.yaml.YamlReader;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.problem.ProblemRenderer;
+import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.SourceText;
+import dev.tasuki.values.yaml.SourceTexts;
+import dev.tasuki.values.yaml.YamlReader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** A file that says what the AWS stand-in plays, checked against the models. */
+/** A file that says what the AWS fake simulates, checked against the models. */
 public final class AwsScenario {
   final Map<String, JsonNode> resources;
   final List<SetupCall> setup;

@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.aws.scenario;
 
 import dev.tasuki.sandbox.aws.wire.WireCall;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

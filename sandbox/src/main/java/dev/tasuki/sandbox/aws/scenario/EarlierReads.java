@@ -2,7 +2,7 @@ package dev.tasuki.sandbox.aws.scenario;
 
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.sandbox.aws.wire.WireCall;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.aws.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.sandbox.standin.Moment;
+import dev.tasuki.sandbox.fake.Moment;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -9,17 +9,17 @@ import java.util.Optional;
 record FaultRule(RequestFilter filter, AwsFault fault) {
   sealed interface AwsFault {}
 
-  record Throttling(PlayedError error) implements AwsFault {}
+  record Throttling(SimulatedError error) implements AwsFault {}
 
-  record AccessDenial(PlayedError error) implements AwsFault {}
+  record AccessDenial(SimulatedError error) implements AwsFault {}
 
-  record ErrorAt(Moment moment, PlayedError error) implements AwsFault {}
+  record ErrorAt(Moment moment, SimulatedError error) implements AwsFault {}
 
   record ConnectionCut(Moment moment) implements AwsFault {}
 
   record SlowRequest(Duration delay) implements AwsFault {}
 
-  record StaleRead(Optional<Duration> lasts, PlayedError error) implements AwsFault {}
+  record StaleRead(Optional<Duration> lasts, SimulatedError error) implements AwsFault {}
 
   record AlteredAnswer(JsonNode set) implements AwsFault {}
 

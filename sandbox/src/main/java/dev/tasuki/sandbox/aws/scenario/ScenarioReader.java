@@ -2,8 +2,6 @@ package dev.tasuki.sandbox.aws.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
-import dev.tasuki.message.Messages;
-import dev.tasuki.problem.Problems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.sandbox.aws.scenario.AnswerRule.LaterState;
 import dev.tasuki.sandbox.aws.scenario.AnswerRule.ResourceUse;
@@ -13,9 +11,11 @@ import dev.tasuki.sandbox.aws.scenario.FaultRule.AwsFault;
 import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.aws.wire.WireOperation;
 import dev.tasuki.sandbox.aws.wire.WireShape;
-import dev.tasuki.sandbox.standin.Moment;
-import dev.tasuki.yaml.MappingReader;
-import dev.tasuki.yaml.YamlNode;
+import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.MappingReader;
+import dev.tasuki.values.yaml.YamlNode;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -217,8 +217,8 @@ final class ScenarioReader {
     return key;
   }
 
-  private static PlayedError error(MappingReader entry) {
-    return new PlayedError(
+  private static SimulatedError error(MappingReader entry) {
+    return new SimulatedError(
         entry.text("error"),
         entry.text("message"),
         entry.whole("status", 400, 599).map(Long::intValue));

@@ -22,14 +22,14 @@ final class ScenarioTemplates {
       Pattern.compile("\\$\\$\\{|" + PLACEHOLDER.pattern());
 
   private final ObjectNode known = MemberTrees.object();
-  private final PlayedResources resources;
+  private final SimulatedResources resources;
 
-  ScenarioTemplates(WireCall call, PlayedResources resources) {
+  ScenarioTemplates(WireCall call, SimulatedResources resources) {
     this(call.account(), call.region(), resources);
     known.set("request", call.parameters());
   }
 
-  ScenarioTemplates(String account, String region, PlayedResources resources) {
+  ScenarioTemplates(String account, String region, SimulatedResources resources) {
     this.resources = resources;
     String uuid = UUID.randomUUID().toString();
     known

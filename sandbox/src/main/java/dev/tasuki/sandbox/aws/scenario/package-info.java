@@ -1,8 +1,8 @@
 /**
- * Scenarios of the AWS stand-in: resources, answers and faults, read from YAML and played.
+ * Scenarios of the AWS fake: resources, answers and faults, read from YAML and simulated.
  *
  * <p>Enter by {@link dev.tasuki.sandbox.aws.scenario.AwsScenario} and {@link
- * dev.tasuki.sandbox.aws.scenario.ScenarioPlayer}. Nothing here is thread-safe or knows moto.
+ * dev.tasuki.sandbox.aws.scenario.ScenarioSimulator}. Nothing here is thread-safe or knows moto.
  */
 @NullMarked
 package dev.tasuki.sandbox.aws.scenario;

@@ -1,9 +1,9 @@
 package dev.tasuki.sandbox.aws.wire;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.sandbox.standin.Content;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Request;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
+import dev.tasuki.sandbox.fake.Content;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

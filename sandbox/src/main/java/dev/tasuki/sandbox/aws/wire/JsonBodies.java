@@ -15,7 +15,7 @@ import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
-import dev.tasuki.sandbox.standin.Content;
+import dev.tasuki.sandbox.fake.Content;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;

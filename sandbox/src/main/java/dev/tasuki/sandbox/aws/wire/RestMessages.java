@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.base.Splitter;
-import dev.tasuki.sandbox.standin.Content;
+import dev.tasuki.sandbox.fake.Content;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Request;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
 import java.net.URLDecoder;
 import java.util.List;
 import java.util.Map;

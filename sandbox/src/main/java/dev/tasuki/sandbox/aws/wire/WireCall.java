@@ -3,10 +3,10 @@ package dev.tasuki.sandbox.aws.wire;
 import static dev.tasuki.sandbox.aws.wire.XmlBodies.element;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.message.ShortText;
-import dev.tasuki.sandbox.standin.Content;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Request;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
+import dev.tasuki.sandbox.fake.Content;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
+import dev.tasuki.values.message.ShortText;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;

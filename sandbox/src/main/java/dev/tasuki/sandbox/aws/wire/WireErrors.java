@@ -2,8 +2,8 @@ package dev.tasuki.sandbox.aws.wire;
 
 import static dev.tasuki.sandbox.aws.wire.XmlBodies.element;
 
-import dev.tasuki.sandbox.standin.Content;
-import dev.tasuki.sandbox.standin.LoopbackHttp.Response;
+import dev.tasuki.sandbox.fake.Content;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;

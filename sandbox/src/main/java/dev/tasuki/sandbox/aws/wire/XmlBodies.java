@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.xml.XmlEscapers;
-import dev.tasuki.sandbox.standin.Content;
+import dev.tasuki.sandbox.fake.Content;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.api.PlanAnswer;
-import dev.tasuki.json.Json;
+import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.record.Target;
+import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

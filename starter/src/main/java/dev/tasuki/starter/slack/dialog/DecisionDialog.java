@@ -1,21 +1,21 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.blockkit.Block;
-import dev.tasuki.blockkit.InputElement;
-import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Person;
-import dev.tasuki.record.QuestionReference;
-import dev.tasuki.record.Verdict;
-import dev.tasuki.runmessage.QuestionMessage;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.InputElement;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.run.ApprovalRequestMessage;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Answers to a question, each with the revision and the digest that the person saw. */
+/** Answers to an approval request, each with the revision and the digest that the person saw. */
 record DecisionDialog(RunService service) {
   static final String BREAK_GLASS = "tasuki.break-glass";
 
@@ -53,10 +53,10 @@ record DecisionDialog(RunService service) {
   }
 
   static SlackReply reasonForm(
-      PersonRequest visit, QuestionReference question, String asked, String reason) {
+      PersonRequest visit, ApprovalReference question, String asked, String reason) {
     return visit.form(
         "deny",
-        QuestionReference.DENY,
+        ApprovalReference.DENY,
         question.text(),
         blocks(visit, "deny", question, asked, InputElement.reason(reason)));
   }
@@ -74,14 +74,16 @@ record DecisionDialog(RunService service) {
         visit, "glass", reason -> decide(visit, visit.listed(), Verdict.APPROVE, reason, ""));
   }
 
-  /** Many can edit a user group, so it counts only for a question that is known to be mild. */
+  /**
+   * Many can edit a user group, so it counts only for an approval request that is known to be mild.
+   */
   private boolean needsListed(PersonRequest visit) {
-    QuestionReference clicked = question(visit);
+    ApprovalReference clicked = question(visit);
     try {
       return service.page(visit.person(), clicked.workflowId()).view().questions().stream()
           .filter(
               open -> open.gate().equals(clicked.gate()) && open.digest().equals(clicked.digest()))
-          .allMatch(open -> QuestionMessage.risk(open.risk()).atLeast(Risk.DANGEROUS));
+          .allMatch(open -> ApprovalRequestMessage.risk(open.risk()).atLeast(Risk.DANGEROUS));
     } catch (RunbookException e) {
       if (e.error() != RunbookError.NOT_ALLOWED) {
         throw e;
@@ -94,7 +96,7 @@ record DecisionDialog(RunService service) {
   private SlackReply decide(
       PersonRequest visit, Person as, Verdict verdict, String reason, String typed) {
     SlackRequest click = visit.request();
-    QuestionReference question = question(visit);
+    ApprovalReference question = question(visit);
     boolean alone = click.name().equals(BREAK_GLASS);
     String id =
         SlackRequest.idOf(
@@ -134,7 +136,7 @@ record DecisionDialog(RunService service) {
   private static List<Block> blocks(
       PersonRequest visit,
       String name,
-      QuestionReference question,
+      ApprovalReference question,
       String asked,
       InputElement element) {
     return List.of(
@@ -151,8 +153,8 @@ record DecisionDialog(RunService service) {
     return text.isEmpty() ? visit.mistake(FIELD, name + ".empty") : then.apply(text);
   }
 
-  private static QuestionReference question(PersonRequest visit) {
-    return QuestionReference.parse(visit.request().value())
+  private static ApprovalReference question(PersonRequest visit) {
+    return ApprovalReference.parse(visit.request().value())
         .orElseThrow(() -> Declined.usage("not-ours"));
   }
 }

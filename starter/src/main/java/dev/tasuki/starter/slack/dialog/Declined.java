@@ -1,10 +1,10 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.blockkit.SlackText;
-import dev.tasuki.message.Messages;
-import dev.tasuki.problem.ErrorText;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.problem.ErrorText;
 import java.util.Locale;
 import java.util.stream.Stream;
 

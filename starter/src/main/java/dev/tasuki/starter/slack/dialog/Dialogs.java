@@ -1,14 +1,14 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.blockkit.StartOffer;
-import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.incidentmessage.IncidentButtons;
-import dev.tasuki.problem.NearestName;
-import dev.tasuki.record.QuestionReference;
-import dev.tasuki.record.WayOn;
-import dev.tasuki.runmessage.RunButtons;
-import dev.tasuki.slackapp.SlackApp;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.slack.app.SlackApp;
+import dev.tasuki.slack.blockkit.StartOffer;
+import dev.tasuki.slack.incident.IncidentButtons;
+import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.values.problem.NearestName;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -66,13 +66,13 @@ public final class Dialogs {
     buttons.put(RunButtons.EXECUTE, start::execute);
     buttons.put(StartOffer.ACTION, form::offered);
     buttons.put(StartForm.TARGET, form::targetChosen);
-    buttons.put(QuestionReference.APPROVE, decision::approve);
+    buttons.put(ApprovalReference.APPROVE, decision::approve);
     forms.put(SearchDialog.FORM, search::sent);
 
     dialog(StartForm.FORM, form::reopen, start::filledIn);
     dialog(StartDialog.PLAN, start::plan, start::confirmed);
-    dialog(QuestionReference.APPROVE_TYPED, decision::askName, decision::named);
-    dialog(QuestionReference.DENY, decision::askReason, decision::denied);
+    dialog(ApprovalReference.APPROVE_TYPED, decision::askName, decision::named);
+    dialog(ApprovalReference.DENY, decision::askReason, decision::denied);
     dialog(DecisionDialog.BREAK_GLASS, decision::askBreakGlass, decision::breakGlass);
     dialog(RunButtons.ANSWER, answer::ask, answer::sent);
     dialog(RunButtons.PAUSE, pause::askPause, pause::sent);

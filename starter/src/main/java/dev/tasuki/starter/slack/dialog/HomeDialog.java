@@ -1,22 +1,22 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.api.LockSummary;
-import dev.tasuki.api.RunPage;
-import dev.tasuki.api.RunSummary;
-import dev.tasuki.blockkit.Block;
-import dev.tasuki.blockkit.SlackText;
-import dev.tasuki.check.CheckedRunbook;
-import dev.tasuki.configuration.TargetLookup;
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.policy.Quorum;
+import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.record.Person;
-import dev.tasuki.run.RunState;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.Stopped;
-import dev.tasuki.runmessage.RunButtons;
-import dev.tasuki.starter.run.RunLocks;
+import dev.tasuki.protocol.api.LockSummary;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.Stopped;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.starter.lock.RunLocks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 record HomeDialog(RunService service, TargetLookup targets) {
   private static final int MOST_ROWS = 15;
 
-  /** Each costs a question to a worker. */
+  /** Each costs a query to a worker. */
   private static final int MOST_ASKED = 100;
 
   private static final int AT_ONCE = 10;

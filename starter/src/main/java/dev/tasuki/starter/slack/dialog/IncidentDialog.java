@@ -1,17 +1,17 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.blockkit.Block;
-import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.incident.IncidentCommand;
-import dev.tasuki.incident.IncidentCommandNames;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.incident.text.IncidentSummary;
-import dev.tasuki.incident.text.IncidentText;
-import dev.tasuki.incidentmessage.IncidentButtons;
-import dev.tasuki.incidentmessage.IncidentMessages;
-import dev.tasuki.problem.NearestName;
+import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentCommandNames;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.text.IncidentSummary;
+import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.incident.IncidentButtons;
+import dev.tasuki.slack.incident.IncidentMessages;
 import dev.tasuki.starter.slack.dialog.IncidentCommands.Form;
+import dev.tasuki.values.problem.NearestName;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ record IncidentDialog(
     return line.strip().split("[\\s\\p{Z}]+", 2);
   }
 
-  /** Texts of people are not taken apart like the options of a run. */
+  /** Texts of users are not taken apart like the options of a run. */
   SlackReply typed(PersonRequest asked, String line) {
     String[] parts = firstWord(line);
     String word = TypedCommand.narrow(parts[0]).toLowerCase(Locale.ROOT);

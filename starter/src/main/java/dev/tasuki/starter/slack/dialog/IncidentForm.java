@@ -1,13 +1,13 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.blockkit.Block;
-import dev.tasuki.blockkit.InputElement;
 import dev.tasuki.configuration.TasukiConfiguration.People;
-import dev.tasuki.message.ShortText;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.starter.slack.dialog.IncidentCommands.Field;
 import dev.tasuki.starter.slack.dialog.IncidentCommands.Form;
 import dev.tasuki.starter.slack.dialog.IncidentCommands.Kind;
 import dev.tasuki.starter.slack.dialog.IncidentCommands.Scene;
+import dev.tasuki.values.message.ShortText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -125,7 +125,7 @@ record IncidentForm(Form form, Scene scene) {
             .orElseThrow(
                 () -> Declined.usage("incident.choice", typed, String.join(", ", choices)));
       }
-      // In Slack people write an @ before a person too.
+      // In Slack users write an @ before a person too.
       case PERSON, ADDRESSEE -> {
         String name = word.toLowerCase(Locale.ROOT);
         String bare = name.replaceFirst("^@", "");

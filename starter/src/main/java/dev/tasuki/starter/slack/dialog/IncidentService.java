@@ -1,15 +1,15 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.incident.IncidentCommand;
-import dev.tasuki.incident.IncidentOpening;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
+import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentOpening;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * What people in Slack can do to incidents, by the same rules as everywhere. Each method throws a
+ * What users in Slack can do to incidents, by the same rules as everywhere. Each method throws a
  * {@link dev.tasuki.problem.RunbookException} whose message is for that person.
  */
 public interface IncidentService {

@@ -1,14 +1,14 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.api.StartRequest;
-import dev.tasuki.attempt.ChoicesRequest;
-import dev.tasuki.blockkit.InputElement;
-import dev.tasuki.blockkit.InputElement.Option;
-import dev.tasuki.configuration.TargetLookup;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.definition.ParameterType;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.ShortText;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.protocol.activity.ChoicesRequest;
+import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.runbook.definition.ParameterType;
+import dev.tasuki.slack.blockkit.InputElement;
+import dev.tasuki.slack.blockkit.InputElement.Option;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;

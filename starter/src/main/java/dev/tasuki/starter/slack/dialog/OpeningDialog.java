@@ -1,15 +1,15 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.blockkit.Block;
-import dev.tasuki.blockkit.InputElement;
-import dev.tasuki.blockkit.SlackText;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.incident.IncidentOpening;
-import dev.tasuki.incident.IncidentView;
-import dev.tasuki.incident.rule.IncidentSeverity;
-import dev.tasuki.incidentmessage.IncidentButtons;
-import dev.tasuki.incidentmessage.IncidentMessages;
-import dev.tasuki.message.ShortText;
+import dev.tasuki.incidents.model.IncidentOpening;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.InputElement;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.incident.IncidentButtons;
+import dev.tasuki.slack.incident.IncidentMessages;
+import dev.tasuki.values.message.ShortText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

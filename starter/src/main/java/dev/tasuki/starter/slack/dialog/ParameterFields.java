@@ -1,16 +1,16 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.blockkit.Block;
-import dev.tasuki.blockkit.InputElement;
-import dev.tasuki.blockkit.InputElement.Option;
-import dev.tasuki.definition.Parameter;
-import dev.tasuki.definition.ParameterType;
-import dev.tasuki.parameter.ParameterReading;
-import dev.tasuki.parameter.ParameterValues;
-import dev.tasuki.problem.ErrorText;
 import dev.tasuki.problem.RunbookError;
-import dev.tasuki.type.DurationText;
-import dev.tasuki.type.MomentText;
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.ParameterType;
+import dev.tasuki.runbook.parameter.ParameterReading;
+import dev.tasuki.runbook.parameter.ParameterValues;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.InputElement;
+import dev.tasuki.slack.blockkit.InputElement.Option;
+import dev.tasuki.values.problem.ErrorText;
+import dev.tasuki.values.type.DurationText;
+import dev.tasuki.values.type.MomentText;
 import java.math.BigDecimal;
 import java.net.URL;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.api.SwitchRequest;
-import dev.tasuki.blockkit.Block;
-import dev.tasuki.blockkit.SlackText;
-import dev.tasuki.run.NowText;
-import dev.tasuki.run.RunView;
-import dev.tasuki.run.Stopped;
-import dev.tasuki.runmessage.RunButtons;
+import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.runs.view.NowText;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.Stopped;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.run.RunButtons;
 import java.util.List;
 import java.util.Locale;
 

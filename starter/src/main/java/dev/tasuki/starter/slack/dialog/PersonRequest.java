@@ -1,14 +1,14 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.blockkit.Block;
-import dev.tasuki.blockkit.InputElement;
-import dev.tasuki.blockkit.SlackText;
-import dev.tasuki.json.Json;
-import dev.tasuki.message.Messages;
-import dev.tasuki.message.Sentences;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
-import dev.tasuki.runmessage.RunMessage;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.InputElement;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.run.RunMessage;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Sentences;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

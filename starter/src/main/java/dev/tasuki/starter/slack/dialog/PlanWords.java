@@ -1,16 +1,16 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.api.PlanAnswer;
-import dev.tasuki.api.StartRequest;
-import dev.tasuki.blockkit.Lines;
-import dev.tasuki.blockkit.SlackText;
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.message.Messages;
-import dev.tasuki.message.Text;
+import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.record.Target;
-import dev.tasuki.run.RunState;
-import dev.tasuki.runmessage.QuestionMessage;
-import dev.tasuki.runmessage.RunMessage;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.slack.blockkit.Lines;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.run.ApprovalRequestMessage;
+import dev.tasuki.slack.run.RunMessage;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -128,6 +128,6 @@ final class PlanWords {
 
   private String risk(String word) {
     return Messages.of(RunMessage.class, messages.language())
-        .text("risk." + QuestionMessage.risk(word).word());
+        .text("risk." + ApprovalRequestMessage.risk(word).word());
   }
 }

@@ -1,17 +1,17 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.attempt.Paged;
-import dev.tasuki.blockkit.Block;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.WebUi;
-import dev.tasuki.record.QuestionReference;
-import dev.tasuki.run.RunView;
-import dev.tasuki.runmessage.Mentions;
-import dev.tasuki.runmessage.MessageContext;
-import dev.tasuki.runmessage.QuestionMessage;
-import dev.tasuki.runmessage.RunMessage;
-import dev.tasuki.runmessage.Wait;
-import dev.tasuki.runmessage.WaitMessage;
+import dev.tasuki.protocol.notice.Paged;
+import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.run.ApprovalRequestMessage;
+import dev.tasuki.slack.run.Mentions;
+import dev.tasuki.slack.run.MessageContext;
+import dev.tasuki.slack.run.RunMessage;
+import dev.tasuki.slack.run.Wait;
+import dev.tasuki.slack.run.WaitMessage;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,8 @@ record RunDialog(
     List<List<Block>> needs = new ArrayList<>();
     for (RunView.Question question : view.questions()) {
       List<Block> asked =
-          new ArrayList<>(new QuestionMessage(visit.runTexts(), around).details(view, question));
+          new ArrayList<>(
+              new ApprovalRequestMessage(visit.runTexts(), around).details(view, question));
       if (configuration.policy().breakGlass().isPresent() && question.confirm().isEmpty()) {
         asked.add(
             Block.Row.of(
@@ -94,8 +95,8 @@ record RunDialog(
     return visit.window("run", blocks);
   }
 
-  private static QuestionReference reference(RunView view, RunView.Question question) {
-    return new QuestionReference(
+  private static ApprovalReference reference(RunView view, RunView.Question question) {
+    return new ApprovalReference(
         view.id(), question.gate(), question.revision(), question.digest());
   }
 

@@ -1,23 +1,23 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.api.AnswerRequest;
-import dev.tasuki.api.CommandRequest;
-import dev.tasuki.api.DecisionRequest;
-import dev.tasuki.api.PlanAnswer;
-import dev.tasuki.api.RunPage;
-import dev.tasuki.api.RunSummary;
-import dev.tasuki.api.StartAnswer;
-import dev.tasuki.api.StartRequest;
-import dev.tasuki.api.SwitchRequest;
-import dev.tasuki.check.CheckedRunbook;
-import dev.tasuki.record.Answer;
-import dev.tasuki.record.Person;
+import dev.tasuki.protocol.api.AnswerRequest;
+import dev.tasuki.protocol.api.CommandRequest;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.record.Target;
-import dev.tasuki.starter.run.RunLocks;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.starter.lock.RunLocks;
 import java.util.List;
 
 /**
- * What people in Slack can do to runs, by the same rules as everywhere. Each method throws a {@link
+ * What users in Slack can do to runs, by the same rules as everywhere. Each method throws a {@link
  * dev.tasuki.problem.RunbookException} whose message is for that person.
  */
 public interface RunService {
@@ -27,7 +27,7 @@ public interface RunService {
   /** What a start would do; nothing is started. */
   PlanAnswer plan(Person person, StartRequest request);
 
-  /** Answers a question; a refusal changes nothing. */
+  /** Answers an approval request; a refusal changes nothing. */
   Answer decide(Person person, String run, DecisionRequest request);
 
   /** One run, by its id or a unique prefix of its hash. */

@@ -1,15 +1,15 @@
 package dev.tasuki.starter.slack.dialog;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.blockkit.Block;
-import dev.tasuki.blockkit.InputElement;
-import dev.tasuki.blockkit.SlackText;
-import dev.tasuki.blockkit.StartOffer;
-import dev.tasuki.check.CheckedRunbook;
-import dev.tasuki.definition.RunbookDefinition;
-import dev.tasuki.message.ShortText;
-import dev.tasuki.search.RunbookSearch;
-import dev.tasuki.search.RunbookSearch.Ranked;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.search.RunbookSearch;
+import dev.tasuki.runbook.search.RunbookSearch.Ranked;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.InputElement;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.blockkit.StartOffer;
+import dev.tasuki.values.message.ShortText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

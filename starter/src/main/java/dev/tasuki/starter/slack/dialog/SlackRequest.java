@@ -2,7 +2,7 @@ package dev.tasuki.starter.slack.dialog;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.tasuki.json.Json;
+import dev.tasuki.values.json.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;

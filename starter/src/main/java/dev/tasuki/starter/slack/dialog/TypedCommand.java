@@ -66,7 +66,7 @@ record TypedCommand(
     return new TypedCommand(verb, words, named, split.command(), split.confirmation());
   }
 
-  /** Slack escapes these three in what people type. */
+  /** Slack escapes these three in what users type. */
   static String unescaped(String text) {
     return text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
   }

@@ -1,0 +1,79 @@
+package dev.tasuki.activities.tests.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.sandbox.process.ProgramOutput;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The Helm chart, as its examples are installed. */
+class ChartIT {
+  @RegisterExtension private final Shop shop = Shop.withNodes(1);
+  @TempDir private Path folder;
+
+  @Test
+  void aJournalGetsItsVolumeInEveryPodAndTheStarterItsRole() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("values.yaml"),
+            "{ journal: { claim: audit }, starter: { serviceAccountAnnotations: { role: writer } } }");
+    String text =
+        new HelmChart(folder).template("tasuki", List.of(HelmChart.example("small"), file)).text();
+    assertThat(text).contains("folder: /var/lib/tasuki/journal", "role: writer");
+    assertThat(text.lines())
+        .filteredOn(
+            line -> line.contains("claimName: audit") || line.contains("name: journal, mountPath"))
+        .hasSize(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"small, '', 2", "production, shared, 6"})
+  void whatAnExampleRendersIsTakenWithoutAWarningAndItsPodsRun(
+      String example, String storageClass, int pods) throws Exception {
+    InstalledChart chart = new InstalledChart(shop, folder);
+
+    String said = chart.install(example, storageClass);
+
+    assertThat(said.lines()).allMatch(line -> line.endsWith(" serverside-applied"));
+    shop.awaitRunning(pods);
+    assertThat(ConfigurationReader.read(chart.configuration(), new TreeMap<>()).text()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "config: { slack: { bot-token: xoxb-1 } }                       | bot-token",
+        "config: { alerts: { main: { tokens: [ s3cret ] } } }           | tokens",
+        "config: { keys: { signing: { id: a, key: MC4CAQAw } } }        | key",
+        "config: { people: { groups: { '@a': { pager: R0UT1NG } } } }   | pager",
+        "config: { systems: { pager: { api-key: k3y } } }               | api-key",
+        "config: { systems: { a: { services: { shop: R0UT1NG } } } }    | shop",
+        "config: { journal: { postgresql: { password: pw } } }          | password",
+        "config: { api: { clients: { a: { callback: { secrets: [s] } } } } } | secrets",
+        "config: { starter: { port: 80 } }                              | starter",
+        "pods: { env: { SLACK_TOKEN: xoxb-1 } }                         | SLACK_TOKEN",
+        "starter: { replica: 2 }                                        | replica",
+        "workers: [ { name: a, pools: [production] } ]                  | workers",
+        "image: { repository: '' }                                      | image.repository is"
+            + " empty",
+        "config: { temporal: { address: '' } }                          | temporal.address is empty"
+      })
+  void valuesThatAreWrongAreNamed(String values, String named) throws Exception {
+    Path file = Files.writeString(folder.resolve("values.yaml"), values);
+
+    ProgramOutput said =
+        new HelmChart(folder).template("tasuki", List.of(HelmChart.example("small"), file));
+
+    assertThat(said.code()).as(said.text()).isNotZero();
+    assertThat(said.text()).contains(named);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.tasuki.activities.tests.systems;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tasuki.catalogue.alert.QueryDatadog;
+import dev.tasuki.catalogue.alert.QueryPrometheus;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
+import dev.tasuki.values.json.Json;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class HostedMetricsTest {
+  @AutoClose private final SystemsFixture on = new SystemsFixture();
+
+  private Request sent(String settings, String query) {
+    on.configure("kind: prometheus", "kind: prometheus, " + settings);
+    on.answer(
+        _ -> true,
+        200,
+        "{'data':{'resultType':'vector','result':[]},'warnings':['a store is slow']}");
+    assertThat(
+            on.act(
+                    QueryPrometheus.CONTRACT,
+                    new QueryPrometheus.Input(
+                        query, Map.of(), Optional.empty(), Optional.empty(), ""))
+                .warnings())
+        .containsExactly("a store is slow");
+    return on.played.requests().getLast();
+  }
+
+  @Test
+  void mimirAndThanosGetTheirTenant() {
+    assertThat(sent("tenant: a|b", "up").header("X-Scope-OrgID")).isEqualTo("a|b");
+    Request thanos = sent("tenant-header: THANOS-TENANT", "up");
+    assertThat(thanos.header("THANOS-TENANT")).isEqualTo("a|b");
+    assertThat(thanos.query()).contains("partial_response=false");
+  }
+
+  /** The signature is worked out here without the SDK, from what arrived. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 150})
+  void amazonsServiceGetsASignatureOfExactlyWhatArrives(int length)
+      throws GeneralSecurityException {
+    Request request = sent("account: prod", "a{b=~\"日 .*&%\"} + ".repeat(length));
+    String date = request.header("x-amz-date");
+    String scope = date.substring(0, 8) + "/eu-west-1/aps/aws4_request";
+    List<String> signed = List.of("host", "x-amz-content-sha256", "x-amz-date");
+    String canonical =
+        String.join(
+            "\n",
+            request.method(),
+            request.path(),
+            request.query().replace("*", "%2A").replace("%7E", "~"),
+            signed.stream()
+                .map(name -> name + ":" + request.header(name) + "\n")
+                .collect(Collectors.joining()),
+            String.join(";", signed),
+            sha256(request.body().text()));
+    byte[] key = ("AWS4" + on.played.token()).getBytes(UTF_8);
+    for (String part : scope.split("/", -1)) {
+      key = hmac(key, part);
+    }
+    byte[] signature =
+        hmac(key, String.join("\n", "AWS4-HMAC-SHA256", date, scope, sha256(canonical)));
+    assertThat(request.header("authorization"))
+        .contains("AKIATEST/" + scope)
+        .endsWith(HexFormat.of().formatHex(signature));
+  }
+
+  private static String sha256(String text) {
+    return Json.digestOfText(text).replace("sha256:", "");
+  }
+
+  private static byte[] hmac(byte[] key, String text) throws GeneralSecurityException {
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(key, "HmacSHA256"));
+    return mac.doFinal(text.getBytes(UTF_8));
+  }
+
+  @Test
+  void datadogsGapsAreLeftOutAndItsErrorWith200IsAFailure() {
+    assertThat(datadog("avg:load{*} by {host}").samples().getFirst())
+        .extracting("labels", "value", "min", "average")
+        .containsExactly(Map.of("host", "sandbox"), 3.0, 1.0, 2.0);
+    assertThatThrownBy(() -> datadog("load"))
+        .hasMessageContainingAll("\"datadog\"", "Error parsing query");
+  }
+
+  private QueryPrometheus.Output datadog(String query) {
+    return on.act(QueryDatadog.CONTRACT, new QueryDatadog.Input(query, Duration.ofMinutes(5), ""));
+  }
+}

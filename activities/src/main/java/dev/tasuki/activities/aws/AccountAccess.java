@@ -1,0 +1,166 @@
+package dev.tasuki.activities.aws;
+
+import dev.tasuki.activities.aws.call.AwsAccess;
+import dev.tasuki.activities.aws.call.AwsCall;
+import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.aws.limit.ChangeLimits;
+import dev.tasuki.activities.aws.limit.GlobalServices;
+import dev.tasuki.activities.aws.limit.TargetCounts;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.targets.AccountRole;
+import dev.tasuki.configuration.targets.AwsPartitions;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.iam.AccountScope;
+import dev.tasuki.runbook.iam.SessionPolicies;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.sts.model.GetCallerIdentityResponse;
+
+/** Decides where a request goes, whether it may, and who signs it. */
+public final class AccountAccess implements AwsAccess {
+  /** Through a system of {@code tasuki.yml} these only tell users, which no count may hinder. */
+  private static final Set<String> MESSAGES = Set.of("sesv2", "connect");
+
+  private final ConfiguredAccounts accounts;
+  private final List<Cluster> clusters;
+  private final ChangeLimits limits;
+
+  public AccountAccess(
+      ConfiguredAccounts accounts, Collection<Cluster> clusters, TargetCounts counts) {
+    this.accounts = accounts;
+    this.clusters = List.copyOf(clusters);
+    this.limits = new ChangeLimits(accounts.all(), counts);
+  }
+
+  @Override
+  public AwsGrant grant(Attempt attempt, AwsCall call, RequestPurpose purpose, AwsCalls reads) {
+    Target target = attempt.call().target();
+    boolean ofTarget = call.account().isEmpty();
+    Account account = ofTarget ? accounts.of(target) : accounts.named(call.account());
+    String usual = ofTarget ? accounts.region(target) : account.regions().getFirst();
+    AwsCall placed = call.region().isEmpty() ? call.inRegion(usual) : call;
+    checkRegion(account, placed);
+    try {
+      AwsCredentials credentials =
+          purpose == RequestPurpose.READ
+              ? reading(attempt, account, placed)
+              : changing(attempt, account, placed, purpose, reads);
+      return new AwsGrant(
+          account.name(), placed.region(), account.endpoint().map(URI::create), credentials);
+    } catch (SdkException e) {
+      throw new RunbookException(
+          AwsFailures.ofCredentials(e),
+          "%s was not sent, for want of credentials of the account \"%s\": %s"
+              .formatted(call, account.name(), ConfiguredAccounts.reason(e)));
+    }
+  }
+
+  @Override
+  public void expired(AwsGrant grant) {
+    accounts.expired(grant.credentials());
+  }
+
+  @Override
+  public Optional<String> changeRole(Attempt attempt) {
+    return accounts.of(attempt.call().target()).change().map(AccountRole::arn);
+  }
+
+  /** A request that names its account has its region from {@code tasuki.yml} too. */
+  private void checkRegion(Account account, AwsCall call) {
+    List<String> allowed = AccountScope.regions(account, clusters);
+    boolean listed =
+        allowed.contains(call.region())
+            || !call.account().isEmpty()
+            || GlobalServices.needs(call, call.region(), account.partition());
+    if (!listed || !AwsPartitions.of(call.region()).equals(account.partition())) {
+      throw new RunbookException(
+          RunbookError.TARGET_UNCONFIGURED,
+          "%s was not sent to the region \"%s\": accounts.%s.regions allows %s"
+              .formatted(call, call.region(), account.name(), String.join(", ", allowed)));
+    }
+  }
+
+  private AwsCredentials reading(Attempt attempt, Account account, AwsCall call) {
+    return accounts.credentials(
+        account,
+        account.read(),
+        call.region(),
+        names(attempt),
+        narrowing -> policies(call).ofRead(narrowing));
+  }
+
+  private AwsCredentials changing(
+      Attempt attempt, Account account, AwsCall call, RequestPurpose purpose, AwsCalls reads) {
+    ChangeLimits.checkAccount(account, accounts.all());
+    if (call.account().isEmpty()) {
+      checkApproved(attempt.call().target(), account);
+    }
+    // Facts and tags that were read in another account would say nothing about this one.
+    if (account.read().isEmpty()) {
+      checkCaller(account, call, reading(attempt, account, call));
+    }
+    if (purpose != RequestPurpose.STOP
+        && (call.account().isEmpty() || !MESSAGES.contains(call.service()))) {
+      limits.check(attempt, account, call, () -> own(account, call.region()), reads);
+    }
+    if (attempt.call().mode() == Mode.DIAGNOSE) {
+      return reading(attempt, account, call);
+    }
+    AwsCredentials credentials =
+        accounts.credentials(
+            account,
+            account.change(),
+            call.region(),
+            names(attempt),
+            narrowing -> policies(call).ofChange(narrowing, account, call.region(), call.params()));
+    checkCaller(account, call, credentials);
+    return credentials;
+  }
+
+  private static void checkApproved(Target approved, Account account) {
+    String id = approved.id().orElse(account.id());
+    if (!id.equals(account.id())) {
+      throw new RunbookException(
+          RunbookError.TARGET_DENIED,
+          "nothing was changed: the step is meant for account %s, and on this worker \"%s\" is account %s"
+              .formatted(id, account.name(), account.id()));
+    }
+  }
+
+  private void checkCaller(Account account, AwsCall call, AwsCredentials credentials) {
+    GetCallerIdentityResponse caller = accounts.caller(account, call.region(), credentials);
+    if (!caller.account().equals(account.id())) {
+      throw new RunbookException(
+          RunbookError.TARGET_DENIED,
+          "nothing was changed: the step is meant for account %s, and the credentials of \"%s\" are those of \"%s\""
+              .formatted(account.id(), account.name(), caller.arn()));
+    }
+  }
+
+  private List<String> own(Account account, String region) {
+    List<String> own = new ArrayList<>();
+    own.add(
+        accounts.caller(account, region, accounts.outsideRuns(account, Optional.empty())).arn());
+    accounts.all().forEach(any -> own.addAll(AccountScope.roles(any, clusters)));
+    return own;
+  }
+
+  private static SessionNames names(Attempt attempt) {
+    return SessionNames.of(attempt.call().run(), attempt.proven());
+  }
+
+  private static SessionPolicies policies(AwsCall call) {
+    return new SessionPolicies(call.service(), call.operation());
+  }
+}

@@ -1,0 +1,122 @@
+package dev.tasuki.activities.aws;
+
+import dev.tasuki.activities.aws.PolicySimulation.MissingRight;
+import dev.tasuki.activities.aws.call.AwsError;
+import dev.tasuki.activities.aws.call.NoAwsAnswer;
+import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.targets.AccountRole;
+import dev.tasuki.protocol.doctor.Checkup;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.runbook.iam.IdentityRights;
+import dev.tasuki.runbook.iam.LeastRights;
+import dev.tasuki.values.message.Messages;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.sts.model.GetCallerIdentityResponse;
+
+/**
+ * Whether the identities of an account work, are of that account, and may do what runbooks need.
+ */
+public final class AccountCheckup implements Checkup {
+  private static final int NAMED = 20;
+
+  private final Account account;
+  private final ConfiguredAccounts accounts;
+  private final Supplier<LeastRights> needed;
+  private final Messages messages;
+
+  public AccountCheckup(
+      Account account, ConfiguredAccounts accounts, Supplier<LeastRights> needed, Locale language) {
+    this.account = account;
+    this.accounts = accounts;
+    this.needed = needed;
+    this.messages = Messages.of(AccountCheckup.class, language);
+  }
+
+  @Override
+  public String part() {
+    return "accounts." + account.name();
+  }
+
+  @Override
+  public List<Diagnosis> look() {
+    Diagnosis reads = reached(part(), account.read());
+    if (reads.wrong()) {
+      return List.of(reads);
+    }
+    LeastRights rights = needed.get();
+    String change = part() + ".change";
+    try (PolicySimulation iam = new PolicySimulation(account, accounts)) {
+      Diagnosis read = rights(part() + ".read", account.read(), rights.read(), iam);
+      if (!account.changeable()) {
+        return List.of(reads, read, Diagnosis.leftOut(change, messages.text("unchanged")));
+      }
+      Diagnosis changes = reached(change, account.change());
+      return List.of(
+          reads,
+          read,
+          changes.wrong() ? changes : rights(change, account.change(), rights.change(), iam));
+    }
+  }
+
+  private GetCallerIdentityResponse caller(Optional<AccountRole> role) {
+    return accounts.caller(
+        account, account.regions().getFirst(), accounts.outsideRuns(account, role));
+  }
+
+  private Diagnosis reached(String part, Optional<AccountRole> role) {
+    try {
+      GetCallerIdentityResponse who = caller(role);
+      return account.id().equals(who.account())
+          ? Diagnosis.good(part, messages.text("good", who.arn()))
+          : Diagnosis.degraded(
+              part,
+              messages.text("other", who.arn(), who.account(), account.id()),
+              messages.text("other.fix", account.name()));
+    } catch (SdkException e) {
+      return Diagnosis.degraded(
+          part,
+          messages.text("refused", ConfiguredAccounts.reason(e)),
+          role.map(one -> messages.text("role.fix", one.arn(), account.name()))
+              .orElseGet(() -> messages.text("refused.fix", account.name())));
+    }
+  }
+
+  private Diagnosis rights(
+      String part, Optional<AccountRole> role, IdentityRights rights, PolicySimulation iam) {
+    List<MissingRight> missing;
+    try {
+      missing = iam.missing(role.map(AccountRole::arn).orElseGet(() -> caller(role).arn()), rights);
+    } catch (AwsError e) {
+      return unknown(part, e.code());
+    } catch (NoAwsAnswer e) {
+      return unknown(part, String.valueOf(e.getMessage()));
+    }
+    if (missing.isEmpty()) {
+      return Diagnosis.good(part, messages.text("rights.all"));
+    }
+    List<String> hindered =
+        missing.stream()
+            .flatMap(right -> rights.neededBy(right.action()).stream())
+            .distinct()
+            .sorted()
+            .toList();
+    String lacks = messages.text("rights.missing", some(missing), some(hindered));
+    return Diagnosis.degraded(part, lacks, messages.text("rights.fix", account.name()));
+  }
+
+  private Diagnosis unknown(String part, String cause) {
+    return Diagnosis.unknown(
+        part, messages.text("rights.unknown", cause), messages.text("rights.unknown.fix"));
+  }
+
+  private String some(List<?> all) {
+    String first =
+        all.stream().limit(NAMED).map(Object::toString).collect(Collectors.joining(", "));
+    return all.size() > NAMED ? messages.text("more", first, all.size() - NAMED) : first;
+  }
+}

@@ -1,0 +1,54 @@
+package dev.tasuki.activities.aws;
+
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.trust.Proven;
+import dev.tasuki.values.json.Json;
+import java.net.IDN;
+
+/**
+ * What CloudTrail shows of a session. STS takes 64 characters of {@code [\w+=,.@-]} for each.
+ *
+ * @param session the run
+ * @param source who approved, or else who asked
+ */
+record SessionNames(String session, String source) {
+  /** For what belongs to no run. */
+  static final SessionNames WORKER = new SessionNames("tasuki", "tasuki");
+
+  private static final int LONGEST = 64;
+  private static final int DIGITS = 8;
+
+  static SessionNames of(RunReference run, Proven proven) {
+    String first = run.firstRunId().substring(Math.max(0, run.firstRunId().length() - DIGITS));
+    String source =
+        proven.approvers().isEmpty()
+            ? "requested-by=" + person(proven.requester())
+            : "approved-by="
+                + String.join("+", proven.approvers().stream().map(SessionNames::person).toList());
+    return new SessionNames(
+        fitted(run.workflowId(), LONGEST - DIGITS - 1) + "@" + fitted(first, DIGITS),
+        fitted(source, LONGEST));
+  }
+
+  /** Punycode keeps a name in another script short, and any IDN tool reads it back. */
+  private static String person(String name) {
+    try {
+      return IDN.toASCII(name, IDN.ALLOW_UNASSIGNED);
+    } catch (IllegalArgumentException tooLongOrNoLetters) {
+      return name + "=" + digest(name);
+    }
+  }
+
+  /** What is cut ends with a digest of the whole, so that two names stay two. */
+  private static String fitted(String text, int length) {
+    String plain = text.replaceAll("[^\\w+=,.@-]", ".");
+    return plain.length() <= length
+        ? plain
+        : plain.substring(0, length - DIGITS - 1) + "=" + digest(text);
+  }
+
+  private static String digest(String text) {
+    String digest = Json.digestOfText(text);
+    return digest.substring(digest.length() - DIGITS);
+  }
+}

@@ -1,0 +1,12 @@
+package dev.tasuki.activities.aws.action;
+
+import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activity.Attempt;
+import java.time.InstantSource;
+
+/** What every typed handler is made with. */
+public record AwsSteps(AwsCalls aws, InstantSource clock) {
+  public AwsStep of(Attempt attempt) {
+    return new AwsStep(aws, attempt, clock);
+  }
+}

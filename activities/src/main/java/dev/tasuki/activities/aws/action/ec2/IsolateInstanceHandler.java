@@ -1,0 +1,128 @@
+package dev.tasuki.activities.aws.action.ec2;
+
+import dev.tasuki.activities.aws.action.AwsHandler;
+import dev.tasuki.activities.aws.action.AwsStep;
+import dev.tasuki.activities.aws.action.AwsSteps;
+import dev.tasuki.activities.aws.action.AwsTags;
+import dev.tasuki.activities.aws.call.AwsAnswer;
+import dev.tasuki.activities.aws.call.AwsCall;
+import dev.tasuki.activities.aws.call.AwsError;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.aws.procedure.IsolateInstance;
+import dev.tasuki.catalogue.aws.procedure.IsolateInstance.Input;
+import dev.tasuki.catalogue.aws.procedure.IsolateInstance.Output;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Saves the security groups of each interface in its tags, then replaces them. */
+public final class IsolateInstanceHandler extends AwsHandler<Input, Output> {
+  /** For open rules to reach the host, and for live connections to send a packet under them. */
+  private static final Duration OPEN = Duration.ofSeconds(10);
+
+  public IsolateInstanceHandler(AwsSteps steps) {
+    super(steps);
+  }
+
+  @Override
+  protected Prepared<Output> prepare(Input input, AwsStep step) {
+    String id = input.instanceId();
+    AwsAnswer instance =
+        step.one(
+            AwsCall.of("ec2", "DescribeInstances", Map.of("instanceIds", List.of(id))),
+            "reservations.instances",
+            id);
+    List<InstanceInterface> all = InstanceInterface.of(id, step);
+    List<InstanceInterface> left = all.stream().filter(one -> !one.isolated()).toList();
+    left.forEach(one -> step.plan(one.moveTo(one.groups())));
+    Map<String, List<String>> groups = InstanceInterface.usualGroups(all);
+    return Prepared.inSteps(
+        Map.of(IsolateInstance.GROUPS, groups),
+        () -> effects(input, instance, left),
+        () -> {
+          step.rehearse();
+          left.stream()
+              .filter(one -> !one.inIsolationGroup() && !one.saved().equals(one.groups()))
+              .forEach(one -> step.change(one.save()));
+          for (IsolationGroup group : IsolationGroup.of(step, id, all)) {
+            isolate(
+                input,
+                step,
+                group,
+                left.stream().filter(one -> one.vpc().equals(group.vpc())).toList());
+          }
+          step.await(
+              id,
+              IsolationGroup.PATIENCE,
+              () ->
+                  Optional.of(InstanceInterface.of(id, step))
+                      .filter(now -> isolated(now, groups.keySet())));
+          return step.outcome(new Output(step.sent(), groups));
+        });
+  }
+
+  private static void isolate(
+      Input input, AwsStep step, IsolationGroup group, List<InstanceInterface> interfaces) {
+    List<String> only = List.of(group.create());
+    if (!input.cutConnections() || interfaces.isEmpty()) {
+      group.close();
+      interfaces.forEach(one -> step.change(one.moveTo(only)));
+      return;
+    }
+    try {
+      group.open(interfaces.stream().anyMatch(InstanceInterface::ipv6));
+      step.say(
+          "security group %s allows all traffic until this step goes on"
+              .formatted(only.getFirst()));
+      interfaces.forEach(one -> step.change(one.moveTo(only)));
+      step.pause(OPEN);
+    } catch (AwsError e) {
+      // A step that was refused may be held for hours, and must not be wide open meanwhile.
+      if (AwsStep.refused(e)) {
+        group.close();
+      }
+      throw e;
+    } catch (RunbookException e) {
+      if (e.error() == RunbookError.CANCELLED) {
+        group.closeUnfenced();
+      }
+      throw e;
+    }
+    group.close();
+  }
+
+  private static boolean isolated(List<InstanceInterface> now, Set<String> approved) {
+    for (InstanceInterface one : now) {
+      if (!one.isolated() && !approved.contains(one.id())) {
+        throw new RunbookException(
+            RunbookError.TARGET_CONFLICT,
+            "interface %s was attached meanwhile, and is not isolated yet".formatted(one.id()));
+      }
+    }
+    return now.stream().allMatch(InstanceInterface::isolated);
+  }
+
+  private static List<Text> effects(Input input, AwsAnswer instance, List<InstanceInterface> left) {
+    if (left.isEmpty()) {
+      return List.of(AwsStep.already(input.instanceId()));
+    }
+    List<Text> effects = new ArrayList<>();
+    effects.add(
+        input.cutConnections()
+            ? Text.of("isolate.opens-first")
+            : Text.of("isolate.connections-stay"));
+    if (AwsTags.read(instance, "tags").containsKey("aws:autoscaling:groupName")) {
+      effects.add(Text.of("isolate.auto-scaling"));
+    }
+    left.forEach(
+        one ->
+            effects.add(Text.of("isolate.interface", one.id(), String.join(", ", one.groups()))));
+    return effects;
+  }
+}

@@ -1,0 +1,57 @@
+package dev.tasuki.activities.aws.action.s3;
+
+import dev.tasuki.activities.aws.action.AwsHandler;
+import dev.tasuki.activities.aws.action.AwsStep;
+import dev.tasuki.activities.aws.action.AwsSteps;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.aws.procedure.RestoreVersions.Input;
+import dev.tasuki.catalogue.aws.procedure.RestoreVersions.Output;
+import dev.tasuki.catalogue.aws.procedure.RevertRestore;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Map;
+
+/** Covers each copy of a recovery by the version, or the deletion, that it covered. */
+public final class RevertRestoreHandler extends AwsHandler<Input, Output> {
+  public RevertRestoreHandler(AwsSteps steps) {
+    super(steps);
+  }
+
+  @Override
+  public ActionContract<Input, Output> contract() {
+    return RevertRestore.CONTRACT;
+  }
+
+  @Override
+  protected Prepared<Output> prepare(Input input, AwsStep step) {
+    RecoveryPlan plan = RecoveryPlan.of(input, step);
+    Text effect = Text.of("s3.reverts", plan.objects().size(), input.bucket());
+    return plan.prepared(
+        step,
+        List.of(effect),
+        object ->
+            object
+                .covered(input.incident(), step)
+                .ifPresent(
+                    before -> {
+                      if (before.isEmpty()) {
+                        step.change(object.ifUnchanged(object.request("DeleteObject")));
+                      } else {
+                        new VersionCopy(step, object, before).make(Map.of());
+                      }
+                    }),
+        RevertRestoreHandler::whole);
+  }
+
+  /** Nobody reads the answer of an undo, so what is left has to fail it. */
+  private static void whole(Output output) {
+    if (!output.ok()) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID,
+          "%d objects could not be taken back: %s".formatted(output.failed(), output.failures()));
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package dev.tasuki.activities.aws.call;
+
+import dev.tasuki.activity.Attempt;
+import java.net.URI;
+import java.util.Optional;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+
+/** Says before each request whether it may be sent, where to and as whom. */
+@FunctionalInterface
+public interface AwsAccess {
+  /**
+   * Asked before the fence, so it may take its time. For anything but a read it checks the limits,
+   * and that the credentials are those of the approved account.
+   *
+   * @param reads for what the limits have to look up, such as tags
+   * @throws dev.tasuki.problem.RunbookException where the request may not be sent, or no
+   *     credentials can be had
+   */
+  AwsGrant grant(Attempt attempt, AwsCall call, RequestPurpose purpose, AwsCalls reads);
+
+  /** AWS says that these credentials have expired: they are not to be given again. */
+  default void expired(AwsGrant grant) {}
+
+  /** The ARN of the role that changes the attempt's target; empty if its account has none. */
+  default Optional<String> changeRole(Attempt attempt) {
+    return Optional.empty();
+  }
+
+  /** Why a request is sent. */
+  enum RequestPurpose {
+    READ,
+    /** A preview of a change that nobody may have approved yet: its targets count already. */
+    REHEARSAL,
+    /** Stops what the attempt began, which no limit may hinder. */
+    STOP,
+    CHANGE
+  }
+
+  /**
+   * Where one request goes, and who signs it.
+   *
+   * @param account as tasuki.yml names it
+   * @param region never empty
+   * @param endpoint in place of AWS's own
+   * @param credentials good for at least another minute
+   */
+  record AwsGrant(
+      String account, String region, Optional<URI> endpoint, AwsCredentials credentials) {}
+}

@@ -1,0 +1,40 @@
+package dev.tasuki.activities.aws.call;
+
+import dev.tasuki.activity.Attempt;
+import java.util.Optional;
+
+/**
+ * Calls AWS for all handlers. Each method throws {@link AwsError} where AWS answers with an error.
+ * Whatever else it throws is for the {@code FailureMapper}.
+ */
+public interface AwsCalls {
+  /** Sends a request that changes nothing, as the identity that reads. Of a list it is one page. */
+  AwsAnswer read(Attempt attempt, AwsCall call);
+
+  /** Reads page after page. The answer's {@code truncated} says whether there may be more. */
+  default AwsAnswer readAll(Attempt attempt, AwsCall call, int mostItems) {
+    return JoinedPages.read(call, mostItems, () -> true, page -> read(attempt, page));
+  }
+
+  /** Stops what this attempt began. It is not fenced, since a cancelled attempt passes no fence. */
+  AwsAnswer stop(Attempt attempt, AwsCall call);
+
+  /**
+   * Checks the limits, fences, and sends a change once, as the identity that changes. The handler
+   * does not fence. A client token that is not given is made of the step and the request.
+   */
+  AwsAnswer change(Attempt attempt, AwsCall call);
+
+  /**
+   * For a preview: checks the limits of a change, and sends it with {@code DryRun} where the
+   * operation has that and the run does not only diagnose.
+   *
+   * @return whether AWS was asked
+   */
+  boolean rehearse(Attempt attempt, AwsCall call);
+
+  /** As {@link AwsAccess#changeRole}. */
+  default Optional<String> changeRole(Attempt attempt) {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,20 @@
+package dev.tasuki.activities.aws.call;
+
+import dev.tasuki.activities.dispatch.TargetFailure;
+
+/** AWS was not reached, or nothing readable came back in time. */
+public final class NoAwsAnswer extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final boolean sent;
+
+  public NoAwsAnswer(String message, boolean sent) {
+    super(message);
+    this.sent = sent;
+  }
+
+  public TargetFailure failure() {
+    String message = String.valueOf(getMessage());
+    return sent ? new TargetFailure.Unanswered(message) : new TargetFailure.Unsent(message);
+  }
+}

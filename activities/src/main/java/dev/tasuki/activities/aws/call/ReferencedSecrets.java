@@ -1,0 +1,40 @@
+package dev.tasuki.activities.aws.call;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.util.Map;
+
+/**
+ * Finds what {@code secret:PROVIDER/NAME} stands for. The caller has checked that it may be sent.
+ */
+public record ReferencedSecrets(Secrets secrets, AwsCalls aws) {
+  /**
+   * The secret, never empty.
+   *
+   * @param account whose Secrets Manager is asked; empty for the target's
+   */
+  public String find(String reference, String account, Attempt attempt) {
+    String name = reference.substring(reference.indexOf('/') + 1);
+    String secret =
+        switch (reference.substring(0, reference.length() - name.length())) {
+          case "secret:env/" -> secrets.find(new SecretReference("env:" + name));
+          case "secret:file/" -> secrets.find(new SecretReference("file:/" + name));
+          case "secret:aws-secretsmanager/" ->
+              aws.read(
+                      attempt,
+                      AwsCall.of("secretsmanager", "GetSecretValue", Map.of("secretId", name))
+                          .inAccount(account))
+                  .text("secretString");
+          default -> "";
+        };
+    if (secret.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.SECRET_UNRESOLVED,
+          "the step's secret names no text in env, file or aws-secretsmanager");
+    }
+    return secret;
+  }
+}

@@ -1,0 +1,218 @@
+package dev.tasuki.activities.aws.generic;
+
+import com.google.common.base.Suppliers;
+import dev.tasuki.activities.aws.AwsFailures;
+import dev.tasuki.activities.aws.call.AwsAnswer;
+import dev.tasuki.activities.aws.call.AwsCall;
+import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.aws.call.AwsError;
+import dev.tasuki.activities.aws.call.JoinedPages;
+import dev.tasuki.activities.aws.call.NoAwsAnswer;
+import dev.tasuki.activities.dispatch.TargetFailure;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.aws.CallAws;
+import dev.tasuki.catalogue.aws.CallAws.Input;
+import dev.tasuki.catalogue.aws.operation.AwsServices;
+import dev.tasuki.catalogue.aws.operation.ReviewedRow;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.MomentText;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/** Calls one operation, as its row of the reviewed table says. */
+public final class CallAwsHandler implements PreparingHandler<Input, Object> {
+  /** With the request that is then on its way, this stays within the time of a read. */
+  private static final Duration PAGING = Duration.ofSeconds(10);
+
+  /** How far AWS's clock may be behind the worker's. */
+  private static final Duration CLOCKS = Duration.ofSeconds(30);
+
+  private static final String SENT_AT = "sentAt";
+  private static final String SENT_AS = "sentAs";
+
+  private final AwsCalls aws;
+  private final ParameterSecrets secrets;
+  private final InstantSource clock;
+
+  public CallAwsHandler(AwsCalls aws, ParameterSecrets secrets, InstantSource clock) {
+    this.aws = aws;
+    this.secrets = secrets;
+    this.clock = clock;
+  }
+
+  @Override
+  public Prepared<Object> prepare(Input input, Attempt attempt) {
+    ReviewedRow row = row(input);
+    AwsCall call = call(input);
+    if (!row.risk().changes()) {
+      return Prepared.inSteps(
+          Map.of(),
+          () -> List.of(Text.of("reads")),
+          () -> new Outcome<>(read(input, attempt), false));
+    }
+    Target target = attempt.call().target();
+    RowReads reads = new RowReads(aws, attempt, call);
+    SortedMap<String, Object> facts = row.facts().map(reads::facts).orElseGet(TreeMap::new);
+    facts.put(CallAws.ACCOUNT, target.id().orElse(target.account()));
+    Text effect =
+        Text.of(
+            "aws.calls",
+            call,
+            target.account(),
+            input.region().isEmpty() ? target.region() : input.region());
+    return Prepared.inSteps(facts, () -> List.of(effect), () -> change(call, row, attempt))
+        .afterLoss(afterLoss(facts, row, reads, attempt))
+        .rehearsedWherePossible(
+            () ->
+                aws.rehearse(
+                    attempt,
+                    ShapedValues.withSecrets(
+                        call, reference -> secrets.placeholder(reference, attempt))));
+  }
+
+  /** What a lost request itself has removed or set voids no approval. Any other difference does. */
+  private static Map<String, Object> afterLoss(
+      Map<String, Object> facts, ReviewedRow row, RowReads reads, Attempt attempt) {
+    Map<String, Object> judged = new TreeMap<>(facts);
+    if (sentAt(attempt).isPresent()) {
+      attempt
+          .call()
+          .approvedFacts()
+          .orElseGet(TreeMap::new)
+          .forEach(
+              (name, approved) -> {
+                judged.replace(name, ReviewedRow.FactsRead.ABSENT, approved);
+                row.facts()
+                    .flatMap(read -> reads.after(read, name))
+                    .ifPresent(own -> judged.replace(name, own, approved));
+              });
+    }
+    return judged;
+  }
+
+  private Object read(Input input, Attempt attempt) {
+    AwsCall call = call(input);
+    List<String> requestIds = new ArrayList<>();
+    Supplier<Instant> end = Suppliers.memoize(() -> clock.instant().plus(PAGING));
+    Supplier<AwsAnswer> reading =
+        () ->
+            JoinedPages.read(
+                call,
+                input.limit(),
+                () -> end.get().isAfter(clock.instant()),
+                page -> send(page, attempt, aws::read, requestIds));
+    Map<String, Object> answer =
+        input.waiter().isEmpty()
+            ? reading.get().fields()
+            : new WaiterPoll(call, input.waiter())
+                .answer(reading, attempt.call().mode() == Mode.EXECUTE);
+    return RunbookAnswers.json(call, answer, requestIds);
+  }
+
+  private Outcome<Object> change(AwsCall call, ReviewedRow row, Attempt attempt) {
+    Map<String, Object> before = attempt.lastProgress();
+    Optional<Instant> lost = sentAt(attempt);
+    // The fence takes this to Temporal before the request leaves.
+    attempt.progress(
+        Map.of(
+            SENT_AT, lost.orElseGet(clock::instant).toString(), SENT_AS, attempt.call().token()));
+    // Made before secrets are put in: it tells nothing of them, and outlasts their rotation.
+    AwsCall request =
+        ShapedValues.operation(call)
+            .token()
+            .map(name -> call.with(name, call.token(attempt)))
+            .orElse(call);
+    List<String> requestIds = new ArrayList<>();
+    try {
+      AwsAnswer answer = send(request, attempt, aws::change, requestIds);
+      return new Outcome<>(RunbookAnswers.json(call, answer.fields(), requestIds), true);
+    } catch (AwsError | NoAwsAnswer e) {
+      if (e instanceof AwsError error && row.meansDone(error.code(), call.params())) {
+        return new Outcome<>(RunbookAnswers.json(call, Map.of(), requestIds), lost.isPresent());
+      }
+      if (!(new AwsFailures().read(e).orElseThrow() instanceof TargetFailure.Unanswered)) {
+        attempt.progress(before);
+      }
+      throw e;
+    }
+  }
+
+  private AwsAnswer send(
+      AwsCall call,
+      Attempt attempt,
+      BiFunction<Attempt, AwsCall, AwsAnswer> sending,
+      List<String> requestIds) {
+    List<String> resolved = new ArrayList<>();
+    AwsCall request =
+        ShapedValues.withSecrets(
+            call,
+            reference -> {
+              resolved.add(secrets.find(reference, attempt, aws));
+              return resolved.getLast();
+            });
+    try {
+      AwsAnswer answer = sending.apply(attempt, request);
+      requestIds.add(answer.requestId());
+      return answer;
+    } catch (AwsError e) {
+      requestIds.add(e.requestId());
+      throw e.without(resolved);
+    }
+  }
+
+  @Override
+  public ProbeAnswer probe(Input input, Attempt lost) {
+    AwsCall call = call(input);
+    // Where nothing says when it was sent, as after a reset, it may have been any time of the run.
+    List<Instant> since =
+        sentAt(lost)
+            .map(sent -> List.of(sent.minus(CLOCKS)))
+            .orElseGet(() -> List.of(lost.call().lineage().since().minus(CLOCKS), clock.instant()));
+    return row(input)
+        .probe()
+        .map(effect -> new RowReads(aws, lost, call).probe(effect, since))
+        .orElseGet(() -> new ProbeAnswer.CannotTell(call + " has no probe"));
+  }
+
+  /** When an attempt of this group first sent a request whose outcome is unknown. */
+  private static Optional<Instant> sentAt(Attempt attempt) {
+    Map<String, Object> noted = attempt.lastProgress();
+    return attempt.call().token().equals(noted.get(SENT_AS))
+        ? MomentText.parse(String.valueOf(noted.get(SENT_AT)))
+        : Optional.empty();
+  }
+
+  private static AwsCall call(Input input) {
+    return AwsCall.of(input.service(), input.operation(), input.params()).inRegion(input.region());
+  }
+
+  /** By this worker's own table, whatever the release that checked the runbook allowed. */
+  private static ReviewedRow row(Input input) {
+    return AwsServices.find(input.service())
+        .filter(service -> service.findOperation(input.operation()).isPresent())
+        .map(service -> service.row(input.operation()))
+        .filter(row -> row.refused().isEmpty())
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.INPUT_INVALID,
+                    "this worker does not call %s; see docs/reference/aws-operations.md"
+                        .formatted(call(input))));
+  }
+}

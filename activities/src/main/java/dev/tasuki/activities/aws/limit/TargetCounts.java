@@ -1,0 +1,14 @@
+package dev.tasuki.activities.aws.limit;
+
+import dev.tasuki.protocol.activity.TargetClaim;
+
+/** Where the targets of runs are counted, for all workers together. */
+@FunctionalInterface
+public interface TargetCounts {
+  /**
+   * Counts a claim if it is within its limits.
+   *
+   * @throws dev.tasuki.problem.RunbookException {@code TEMPORAL_UNREACHABLE}
+   */
+  TargetClaim.Totals claim(TargetClaim claim);
+}

@@ -1,0 +1,339 @@
+package dev.tasuki.activities.dispatch;
+
+import dev.tasuki.activities.trust.Caller;
+import dev.tasuki.activities.trust.Credentials;
+import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.problem.ErrorCategory;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.LiveLine;
+import dev.tasuki.protocol.activity.NextAnswer;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.SignedEntries;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.trust.Proven;
+import dev.tasuki.values.json.Json;
+import io.temporal.activity.Activity;
+import io.temporal.activity.ActivityExecutionContext;
+import io.temporal.activity.ActivityInfo;
+import io.temporal.activity.DynamicActivity;
+import io.temporal.client.WorkflowException;
+import io.temporal.common.converter.EncodedValues;
+import io.temporal.common.converter.RawValue;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The one activity of a worker: finds the handler of an action, or the engine's own activity, by
+ * the activity's name (see {@link ActivityNames}), and calls it.
+ */
+public final class ActionActivity implements DynamicActivity {
+  private static final Logger LOG = LoggerFactory.getLogger(ActionActivity.class);
+
+  private final HandlerList handlers;
+  private final SortedMap<String, EngineActivity<?, ?>> engine;
+  private final Credentials credentials;
+  private final FailureMapper failures;
+  private final Switches switches;
+  private final ResetCheck resetCheck;
+  private final Answers answers;
+  private final Journal journal;
+
+  /**
+   * A worker's handlers.
+   *
+   * @param credentials what a call has to show before a handler is called
+   * @param switches what users have paused and frozen
+   * @param failures readers of the exceptions of the handlers' clients
+   * @param restoredAt when Temporal's database was last restored from a backup
+   * @param store for evidence; absent where none is configured
+   * @throws IllegalArgumentException when two activities have one name
+   */
+  public ActionActivity(
+      HandlerList handlers,
+      List<? extends EngineActivity<?, ?>> engine,
+      Credentials credentials,
+      Switches switches,
+      List<FailureReader> failures,
+      Optional<PayloadStore> store,
+      Optional<Instant> restoredAt,
+      Journal journal) {
+    SortedMap<String, EngineActivity<?, ?>> engineByName = new TreeMap<>();
+    for (EngineActivity<?, ?> activity : engine) {
+      if (engineByName.put(activity.name(), activity) != null) {
+        throw new IllegalArgumentException("two activities are named " + activity.name());
+      }
+    }
+    this.handlers = handlers;
+    this.journal = journal;
+    this.engine = Collections.unmodifiableSortedMap(engineByName);
+    this.credentials = credentials;
+    this.switches = switches;
+    this.failures = new FailureMapper(failures);
+    this.resetCheck = new ResetCheck(restoredAt);
+    this.answers = new Answers(store);
+  }
+
+  @Override
+  public Object execute(EncodedValues arguments) {
+    ActivityExecutionContext context = Activity.getExecutionContext();
+    String name = context.getInfo().getActivityType();
+    EngineActivity<?, ?> own = engine.get(name);
+    if (own != null) {
+      return run(own, name, offload(context), arguments);
+    }
+    String action = ActivityNames.actionOf(name);
+    Optional<ActionHandler<?, ?>> handler = handlers.find(action);
+    if (handler.isEmpty()) {
+      throw failures.map(
+          missing(action, arguments), new FailureMapper.Progress(name, false, false));
+    }
+    long began = System.nanoTime();
+    ActionCall call = call(handler.get(), name, arguments);
+    Object answer = run(handler.get(), name, context, call);
+    return answer instanceof ActionAnswer first
+            && !call.next().isEmpty()
+            && !changes(handler.get(), call)
+        ? readOn(first, call, Duration.ofNanos(System.nanoTime() - began), context)
+        : answer;
+  }
+
+  /** The answer of a read, with the results of those that follow it and were quick. */
+  private ActionAnswer readOn(
+      ActionAnswer first, ActionCall call, Duration spent, ActivityExecutionContext context) {
+    Duration time = NextReads.window(context.getInfo().getStartToCloseTimeout()).minus(spent);
+    List<NextAnswer> next =
+        NextReads.after(
+            first, call.next(), time, read -> read(read.action(), call.of(read), context));
+    try {
+      return offload(context).ready(first.followedBy(next));
+    } catch (RunbookException e) {
+      LOG.info("The reads after {} are made one by one: {}", call.step(), e.getMessage());
+      return first;
+    }
+  }
+
+  /** Checked like a call of its own. Nothing but a read is ever done this way. */
+  private Optional<ActionAnswer> read(
+      String action, ActionCall call, ActivityExecutionContext context) {
+    return handlers
+        .find(action)
+        .filter(handler -> !changes(handler, call))
+        .map(handler -> (ActionAnswer) run(handler, action, context, call));
+  }
+
+  private <I extends Record> Object run(
+      EngineActivity<I, ?> activity, String name, AnswerOffload offload, EncodedValues arguments) {
+    try {
+      return offload.ready(activity.run(arguments.get(0, activity.input())));
+    } catch (RuntimeException e) {
+      throw failures.map(e, new FailureMapper.Progress(name, false, false));
+    }
+  }
+
+  private <I extends Record, O> Object run(
+      ActionHandler<I, O> handler, String name, ActivityExecutionContext context, ActionCall call) {
+    AnswerOffload offload = offload(context);
+    boolean changes =
+        changes(handler, call) && !ActivityNames.isLook(name) && !ActivityNames.isProbe(name);
+    Proven proven = check(handler, call, name, changes, context.getInfo());
+    Switches.Change change =
+        new Switches.Change(
+            call,
+            proven.aside(),
+            handler.contract().place() != TargetKind.NONE,
+            proven.requester());
+    if (changes) {
+      String runId = Objects.requireNonNullElse(context.getInfo().getWorkflowRunId(), "");
+      Optional<String> open = resetCheck.openFor(call, runId);
+      if (open.isPresent()) {
+        throw FailureMapper.reset(open.get(), ResetCheck.inWords(handler.contract().name()));
+      }
+      try {
+        pass(change, handler.contract().facts(call.input()), false);
+      } catch (RuntimeException e) {
+        throw failures.map(e, new FailureMapper.Progress(name, true, false));
+      }
+    }
+    TemporalAttempt.Pass pass =
+        sent -> {
+          if (changes) {
+            pass(change, handler.contract().facts(call.input()), sent);
+          }
+        };
+    try (TemporalAttempt attempt = attempt(call, proven, context, pass)) {
+      AttemptJournal record =
+          new AttemptJournal(journal, handler.contract().name(), attempt, context.getInfo());
+      try {
+        I input = Inputs.decode(handler.contract(), call.input());
+        if (ActivityNames.isLook(name)) {
+          return offload.ready(handler.look(input, attempt));
+        }
+        if (ActivityNames.isProbe(name)) {
+          return offload.ready(
+              answers.reduced(record.probed(handler.probe(input, attempt)), handler, call));
+        }
+        if (changes) {
+          record.intend();
+        }
+        ActionAnswer answer = act(handler, input, attempt).audited(attempt.auditIds());
+        record.answered(answer);
+        return attempt.sent() ? offload.readyAfterChange(answer, attempt) : offload.ready(answer);
+      } catch (RuntimeException e) {
+        throw record.failed(
+            failures.map(
+                e,
+                new FailureMapper.Progress(
+                    name,
+                    changes,
+                    attempt.sent(),
+                    attempt.auditIds(),
+                    attempt.noted(),
+                    attempt.untouched())));
+      }
+    }
+  }
+
+  /** A failure is proven only for a call that was read. */
+  private RuntimeException missing(String action, EncodedValues arguments) {
+    try {
+      var _ = arguments.get(0, RawValue.class);
+      return handlers.missing(action);
+    } catch (RunbookException e) {
+      return e;
+    }
+  }
+
+  private ActionCall call(ActionHandler<?, ?> handler, String name, EncodedValues arguments) {
+    try {
+      return arguments.get(0, ActionCall.class);
+    } catch (RunbookException e) {
+      // It is not proven, or the payload store did not give it out.
+      throw failures.map(
+          e, new FailureMapper.Progress(name, handler.contract().risk().changes(), false));
+    }
+  }
+
+  private static AnswerOffload offload(ActivityExecutionContext context) {
+    return new AnswerOffload(context.getWorkflowClient().getOptions().getDataConverter());
+  }
+
+  /**
+   * A change of several requests stops between two of them only where it can go on from there; any
+   * other one is finished once it has begun, since half of it would be an unknown outcome.
+   */
+  private void pass(Switches.Change change, ContractFacts facts, boolean sent) {
+    if (!sent || facts.repeat() == Repeat.SAFE) {
+      switches.check(change);
+    }
+  }
+
+  /** Nothing is sent, and no heartbeat is given, for a call that is not believed. */
+  private Proven check(
+      ActionHandler<?, ?> handler,
+      ActionCall call,
+      String name,
+      boolean changes,
+      ActivityInfo info) {
+    try {
+      ContractFacts facts = handler.contract().facts(call.input());
+      String workflow = info.getWorkflowId();
+      String run = info.getWorkflowRunId();
+      if (workflow == null || run == null) {
+        throw new RunbookException(
+            RunbookError.RUN_UNPROVEN, "nothing was done for a call that no run made");
+      }
+      Caller caller = new Caller(workflow, run);
+      if (handler.contract().place() != TargetKind.NONE) {
+        credentials.checkTarget(call, handler.contract().place(), changes, caller);
+      }
+      if (changes) {
+        return credentials.checkChange(call, facts, caller);
+      }
+      return credentials.checkRun(call, caller);
+    } catch (RuntimeException e) {
+      if (e instanceof RunbookException refused
+          && (refused.error().category() == ErrorCategory.DENIED
+              || refused.error() == RunbookError.APPROVAL_STALE)) {
+        LOG.warn(
+            "{}: {} of run \"{}\" refused: {}",
+            refused.error().id(),
+            name,
+            info.getWorkflowId(),
+            refused.getMessage());
+        SignedEntries.refused(
+            journal, Objects.requireNonNullElse(info.getWorkflowId(), ""), refused);
+      }
+      throw failures.map(e, new FailureMapper.Progress(name, changes, false));
+    }
+  }
+
+  /** What constant inputs say that nobody knows may change something. */
+  private static boolean changes(ActionHandler<?, ?> handler, ActionCall call) {
+    return handler.contract().choose(call.input()) instanceof ContractFacts facts
+        ? facts.risk().changes()
+        : handler.contract().risk().changes();
+  }
+
+  private static TemporalAttempt attempt(
+      ActionCall call, Proven proven, ActivityExecutionContext context, TemporalAttempt.Pass pass) {
+    ActivityInfo info = context.getInfo();
+    return new TemporalAttempt(
+        call,
+        proven,
+        new TemporalHeartbeats(
+            context.getWorkflowClient(), call.run().workflowId(), info.getTaskToken()),
+        pass,
+        new LineReports(line -> tell(call, line, context), System::nanoTime),
+        info.getStartToCloseTimeout(),
+        info.getHeartbeatTimeout(),
+        System::nanoTime);
+  }
+
+  private static void tell(ActionCall call, String line, ActivityExecutionContext context) {
+    String run = context.getInfo().getWorkflowId();
+    try {
+      context
+          .getWorkflowClient()
+          .newUntypedWorkflowStub(run)
+          .signal(LiveLine.SIGNAL, new LiveLine(call.step(), line));
+    } catch (WorkflowException e) {
+      // The heartbeat has said it too; nothing hangs on this.
+      LOG.warn("{} could not be told how far {} is: {}", run, call.step(), e.getMessage());
+    }
+  }
+
+  private <I extends Record, O> ActionAnswer act(
+      ActionHandler<I, O> handler, I input, Attempt attempt) {
+    ActionCall call = attempt.call();
+    ContractFacts facts = handler.contract().facts(call.input());
+    if (call.mode() != Mode.EXECUTE && facts.risk().lasts()) {
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED,
+          handler.contract().name()
+              + " did not act: a run in mode "
+              + call.mode().word()
+              + " changes nothing");
+    }
+    Outcome<O> outcome = handler.act(input, attempt);
+    ActionAnswer answer = new ActionAnswer(Json.tree(outcome.output()), outcome.changed());
+    return answers.reduced(answer, facts, call);
+  }
+}

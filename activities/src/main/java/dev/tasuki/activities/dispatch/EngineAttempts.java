@@ -1,0 +1,84 @@
+package dev.tasuki.activities.dispatch;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.trust.Proven;
+import dev.tasuki.values.json.Json;
+import io.temporal.activity.Activity;
+import io.temporal.activity.ActivityExecutionContext;
+import io.temporal.activity.ActivityInfo;
+import io.temporal.payload.context.WorkflowSerializationContext;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Lets an activity of the engine use handlers: its attempts are fenced like those of a step. */
+public final class EngineAttempts {
+  private EngineAttempts() {}
+
+  /**
+   * Works within the current activity's attempt. What an earlier attempt had noted when it last
+   * fenced is this one's {@link Attempt#lastProgress}.
+   *
+   * @param key the same for all attempts, and for nothing else
+   * @param since before which no attempt was made
+   */
+  public static <T> T within(Target target, String key, Instant since, Function<Attempt, T> work) {
+    ActivityExecutionContext context = Activity.getExecutionContext();
+    ActivityInfo info = context.getInfo();
+    String workflow = Objects.requireNonNull(info.getWorkflowId());
+    ActionCall call =
+        new ActionCall(
+            new TreeMap<>(),
+            target,
+            new RunReference(workflow, workflow, ""),
+            Mode.EXECUTE,
+            key,
+            1,
+            info.getAttempt(),
+            Optional.empty(),
+            noted(context, workflow),
+            Optional.empty(),
+            Optional.empty(),
+            new Lineage(Optional.empty(), since),
+            List.of());
+    try (TemporalAttempt attempt =
+        new TemporalAttempt(
+            call,
+            new Proven(false, ""),
+            new TemporalHeartbeats(context.getWorkflowClient(), workflow, info.getTaskToken()),
+            _ -> {},
+            new LineReports(_ -> {}, System::nanoTime),
+            info.getStartToCloseTimeout(),
+            info.getHeartbeatTimeout(),
+            System::nanoTime)) {
+      return work.apply(attempt);
+    }
+  }
+
+  /** Read as {@link TemporalHeartbeats} writes it. */
+  private static Optional<SortedMap<String, Object>> noted(
+      ActivityExecutionContext context, String workflow) {
+    var options = context.getWorkflowClient().getOptions();
+    return context
+        .getInfo()
+        .getHeartbeatDetails()
+        .filter(details -> details.getPayloadsCount() > 0)
+        .map(
+            details ->
+                options
+                    .getDataConverter()
+                    .withContext(new WorkflowSerializationContext(options.getNamespace(), workflow))
+                    .fromPayload(details.getPayloads(0), Map.class, Map.class))
+        .map(Json::tree);
+  }
+}

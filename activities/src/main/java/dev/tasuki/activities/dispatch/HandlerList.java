@@ -1,0 +1,91 @@
+package dev.tasuki.activities.dispatch;
+
+import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The handlers of a worker, by the name of their action. */
+public final class HandlerList {
+
+  private final SortedMap<String, ActionHandler<?, ?>> byAction = new TreeMap<>();
+  private final Set<String> unconfigured;
+
+  /**
+   * Checks and keeps them.
+   *
+   * @param unconfigured actions whose handler is left out, since its system is not configured
+   * @throws IllegalArgumentException when two do one action, or one could change something without
+   *     being compared with its approval
+   */
+  public HandlerList(List<? extends ActionHandler<?, ?>> handlers, Set<String> unconfigured) {
+    this.unconfigured = Set.copyOf(unconfigured);
+    for (ActionHandler<?, ?> handler : handlers) {
+      String action = handler.contract().name();
+      if (handler.contract().risk().changes() && !(handler instanceof PreparingHandler)) {
+        throw new IllegalArgumentException(
+            action + " changes something; make its handler a PreparingHandler");
+      }
+      if (byAction.put(action, handler) != null) {
+        throw new IllegalArgumentException("two handlers exist for " + action);
+      }
+    }
+  }
+
+  public HandlerList with(List<? extends ActionHandler<?, ?>> more) {
+    return new HandlerList(Stream.concat(all().stream(), more.stream()).toList(), unconfigured);
+  }
+
+  public List<ActionHandler<?, ?>> all() {
+    return List.copyOf(byAction.values());
+  }
+
+  public Optional<ActionHandler<?, ?>> find(String action) {
+    return Optional.ofNullable(byAction.get(action));
+  }
+
+  /** The handler of a contract that is known to have one. */
+  @SuppressWarnings("unchecked") // A contract's handler has its types.
+  public <I extends Record, O> ActionHandler<I, O> of(ActionContract<I, O> contract) {
+    return (ActionHandler<I, O>) find(contract.name()).orElseThrow(() -> missing(contract.name()));
+  }
+
+  /**
+   * Whether the action has a contract and no handler: runbooks can be written against it and
+   * tested, but not run.
+   */
+  public boolean contractOnly(String action) {
+    return StandardCatalogue.get().find(action).isPresent()
+        && !byAction.containsKey(action)
+        && !unconfigured.contains(action);
+  }
+
+  /** Why there is no handler for it. */
+  RunbookException missing(String action) {
+    if (contractOnly(action)) {
+      return new RunbookException(
+          RunbookError.ACTION_WITHOUT_HAND,
+          ("this version of Tasuki has no action handler for \"%s\", only its contract; nothing was done: do"
+                  + " it by hand (docs/reference/actions.md says how), or take a version that has one")
+              .formatted(action));
+    }
+    return unconfigured.contains(action)
+        ? new RunbookException(
+            RunbookError.TARGET_UNCONFIGURED,
+            ("this worker cannot do \"%s\": its tasuki.yml does not configure the system that it"
+                    + " works with; nothing was done")
+                .formatted(action))
+        : new RunbookException(
+            RunbookError.ACTION_UNKNOWN,
+            "this worker has no action handler for \"%s\"; start a worker of a newer release"
+                .formatted(action));
+  }
+}

@@ -1,0 +1,18 @@
+package dev.tasuki.activities.dispatch;
+
+import java.util.SortedMap;
+
+/** Tells Temporal that an attempt lives, and hears how the attempt stands. */
+interface Heartbeats {
+  /** Sends one heartbeat and waits for the answer. */
+  Standing beat(SortedMap<String, Object> details);
+
+  enum Standing {
+    CURRENT,
+    CANCELLED,
+    /** Timed out, paused or replaced: its answer counts for nothing any more. */
+    GONE,
+    /** Temporal did not answer. */
+    UNREACHABLE
+  }
+}

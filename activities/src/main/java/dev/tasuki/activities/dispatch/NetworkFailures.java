@@ -1,0 +1,48 @@
+package dev.tasuki.activities.dispatch;
+
+import dev.tasuki.values.problem.CauseText;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
+import java.net.http.HttpConnectTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
+import java.security.cert.CertificateException;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+
+/** Reads what every client has beneath it: the exceptions of the network. */
+public final class NetworkFailures implements FailureReader {
+  private static final int DEPTH = 12;
+
+  @Override
+  public Optional<TargetFailure> read(Throwable thrown) {
+    Throwable cause = thrown;
+    boolean network = false;
+    for (int depth = 0; cause != null && depth < DEPTH; depth++, cause = cause.getCause()) {
+      if (neverLeft(cause)) {
+        return Optional.of(
+            new TargetFailure.Unsent("nothing could be sent: " + CauseText.of(cause)));
+      }
+      if (cause instanceof CertificateException) {
+        return Optional.of(
+            new TargetFailure.Unsent(
+                "nothing was sent: the server's certificate is not trusted, since no known"
+                    + " authority signed it, or it is another server's or out of date; for a"
+                    + " cluster, name who signs it as its certificate-authority in tasuki.yml"));
+      }
+      network |= cause instanceof IOException || cause instanceof TimeoutException;
+    }
+    return network
+        ? Optional.of(new TargetFailure.Unanswered("no answer came: " + CauseText.of(thrown)))
+        : Optional.empty();
+  }
+
+  private static boolean neverLeft(Throwable cause) {
+    return cause instanceof ConnectException
+        || cause instanceof HttpConnectTimeoutException
+        || cause instanceof UnknownHostException
+        || cause instanceof NoRouteToHostException
+        || cause instanceof UnresolvedAddressException;
+  }
+}

@@ -1,0 +1,92 @@
+package dev.tasuki.activities.dispatch;
+
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.protocol.activity.NextAnswer;
+import dev.tasuki.protocol.activity.NextRead;
+import dev.tasuki.values.json.Json;
+import io.temporal.failure.ApplicationFailure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+
+/**
+ * Does the reads that follow a read, in their order, as long as they are quick and succeed. A read
+ * that gets no result here is called by the run itself, with its own time and repeats.
+ */
+final class NextReads {
+
+  /** Characters of answers after which no further read begins. */
+  private static final int ENOUGH = 32_000;
+
+  private final Function<NextRead, Optional<ActionAnswer>> read;
+  private final List<NextAnswer> results = new CopyOnWriteArrayList<>();
+  private volatile boolean over;
+
+  private NextReads(Function<NextRead, Optional<ActionAnswer>> read) {
+    this.read = read;
+  }
+
+  /**
+   * How long reads go on, from the beginning of the first: a tenth of its time, which is usually 2
+   * seconds. No answer is kept from its run for longer.
+   */
+  static Duration window(Duration attempt) {
+    return attempt.dividedBy(10);
+  }
+
+  /**
+   * The results of as many reads as end in time.
+   *
+   * @param read does one, and fails as an activity does; empty if this worker does not do it
+   */
+  static List<NextAnswer> after(
+      ActionAnswer first,
+      List<NextRead> reads,
+      Duration time,
+      Function<NextRead, Optional<ActionAnswer>> read) {
+    if (!time.isPositive()) {
+      return List.of();
+    }
+    NextReads next = new NextReads(read);
+    try {
+      // One that is too slow ends by the limit of its own request, and nobody hears it.
+      Thread.ofVirtual().name("next reads").start(() -> next.readOn(first, reads)).join(time);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    next.over = true;
+    return List.copyOf(next.results);
+  }
+
+  private void readOn(ActionAnswer first, List<NextRead> reads) {
+    ActionAnswer last = first;
+    int characters = 0;
+    for (NextRead one : reads) {
+      characters += Json.write(last).length();
+      if (over || last.flaw().isPresent() || characters > ENOUGH) {
+        return;
+      }
+      Optional<NextAnswer> result = result(one);
+      result.ifPresent(results::add);
+      Optional<ActionAnswer> answer = result.flatMap(NextAnswer::answer);
+      if (answer.isEmpty()) {
+        return;
+      }
+      last = answer.get();
+    }
+  }
+
+  private Optional<NextAnswer> result(NextRead one) {
+    try {
+      return read.apply(one).map(answer -> NextAnswer.of(one.step(), answer));
+    } catch (ApplicationFailure failure) {
+      return failure.isNonRetryable()
+          ? Optional.of(
+              NextAnswer.failed(one.step(), failure.getDetails().get(0, FailureDetails.class)))
+          : Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package dev.tasuki.activities.incident;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.catalogue.incident.ReportCleanupItems.Input;
+import dev.tasuki.catalogue.incident.UpdateIncident.Output;
+import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.protocol.incident.IncidentAccess;
+
+/** Passes on what a run has found. */
+public record ReportCleanupItemsHandler(IncidentAccess incidents)
+    implements PreparingHandler<Input, Output> {
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    return CommandOfStep.of(
+        incidents, input.id(), new IncidentCommand.Found(input.actions(), input.left()), attempt);
+  }
+}

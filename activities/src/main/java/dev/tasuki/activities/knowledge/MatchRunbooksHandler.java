@@ -1,0 +1,69 @@
+package dev.tasuki.activities.knowledge;
+
+import com.google.common.base.Suppliers;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.knowledge.MatchRunbooks.Candidate;
+import dev.tasuki.catalogue.knowledge.MatchRunbooks.Input;
+import dev.tasuki.catalogue.knowledge.MatchRunbooks.Output;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.search.RunbookSearch;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.problem.Problem;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+/** Ranks the runbooks of this worker's tasuki.yml, except the one that asks. */
+public final class MatchRunbooksHandler implements ReadingHandler<Input, Output> {
+  private static final Duration READ_AGAIN = Duration.ofMinutes(1);
+  private static final int LONGEST = 250;
+
+  private final Supplier<RunbookSearch> search;
+  private final Locale language;
+
+  /** The library is first read when it is needed. Titles and reasons are in the given language. */
+  public MatchRunbooksHandler(Supplier<Library> library, Locale language) {
+    this.search = Suppliers.memoizeWithExpiration(() -> search(library.get()), READ_AGAIN);
+    this.language = language;
+  }
+
+  /** Without its folder, a worker would answer that none of the installation's runbooks fits. */
+  private static RunbookSearch search(Library library) {
+    for (Problem problem : library.problems()) {
+      if (problem.code() == RunbookError.FILE_UNREADABLE
+          && !Files.isRegularFile(Path.of(problem.place().file()))) {
+        throw new RunbookException(
+            RunbookError.TARGET_UNCONFIGURED,
+            "this worker cannot read the runbooks in \"%s\"; give it the files that the starter has"
+                .formatted(problem.place().file()));
+      }
+    }
+    return new RunbookSearch(library.runbooks().values());
+  }
+
+  @Override
+  public Output read(Input input, Attempt attempt) {
+    List<Candidate> candidates =
+        search.get().rank(input.alerts(), input.category(), input.text()).stream()
+            .map(this::candidate)
+            .filter(candidate -> !candidate.id().equals(attempt.call().run().runbook()))
+            .limit(input.most())
+            .toList();
+    return new Output(candidates, candidates.stream().map(Candidate::id).toList());
+  }
+
+  private Candidate candidate(RunbookSearch.Ranked ranked) {
+    RunbookDefinition runbook = ranked.runbook().definition(language.getLanguage());
+    return new Candidate(
+        runbook.id(),
+        ShortText.of(runbook.title(), LONGEST),
+        ShortText.of(ranked.because(language), LONGEST));
+  }
+}

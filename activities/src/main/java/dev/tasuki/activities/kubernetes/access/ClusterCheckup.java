@@ -1,0 +1,188 @@
+package dev.tasuki.activities.kubernetes.access;
+
+import dev.tasuki.activities.dispatch.NetworkFailures;
+import dev.tasuki.activities.dispatch.TargetFailure;
+import dev.tasuki.activities.kubernetes.access.NeededRights.Right;
+import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.doctor.Checkup;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.problem.ErrorText;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Whether a cluster lets itself be read and changed as runbooks need it, and whether who does so is
+ * no stronger than that. It asks the API server what is allowed, and changes nothing.
+ */
+public final class ClusterCheckup implements Checkup {
+  private static final int NAMED = 3;
+
+  private final Cluster cluster;
+  private final KubernetesClients clients;
+  private final Optional<Supplier<SortedMap<String, ClusterRoles>>> roles;
+  private final Messages messages;
+
+  /**
+   * Of one cluster.
+   *
+   * @param roles what each runbook needs, by its id
+   */
+  public ClusterCheckup(
+      Cluster cluster,
+      KubernetesClients clients,
+      Supplier<SortedMap<String, ClusterRoles>> roles,
+      Locale language) {
+    this(cluster, clients, Optional.of(roles), language);
+  }
+
+  private ClusterCheckup(
+      Cluster cluster,
+      KubernetesClients clients,
+      Optional<Supplier<SortedMap<String, ClusterRoles>>> roles,
+      Locale language) {
+    this.cluster = cluster;
+    this.clients = clients;
+    this.roles = roles;
+    this.messages = Messages.of(ClusterCheckup.class, language);
+  }
+
+  /** Looks only whether it answers to who reads it: one request, for who looks often. */
+  public static ClusterCheckup brief(Cluster cluster, KubernetesClients clients, Locale language) {
+    return new ClusterCheckup(cluster, clients, Optional.empty(), language);
+  }
+
+  @Override
+  public String part() {
+    return "clusters." + cluster.name();
+  }
+
+  @Override
+  public List<Diagnosis> look() {
+    KubernetesClient reads;
+    try {
+      reads = clients.of(cluster.name(), Identity.READ);
+    } catch (RunbookException e) {
+      if (e.error() != RunbookError.TARGET_UNCONFIGURED
+          || !(cluster.access().login() instanceof Login.Kubeconfig)) {
+        throw e;
+      }
+      // A part of its own, so that a metric can tell it from a cluster that does not answer.
+      String why = ErrorText.of(e.error(), String.valueOf(e.getMessage()), messages.language());
+      return List.of(new Diagnosis(part() + ".kubeconfig", unseen(), why, Optional.empty()));
+    }
+    String address = reads.getMasterUrl().toString();
+    try {
+      if (roles.isEmpty()) {
+        String user = user(new SelfReview(reads));
+        return List.of(Diagnosis.good(part(), messages.text("reads", user)));
+      }
+      List<Diagnosis> found = new ArrayList<>(as(Identity.READ, roles.get()));
+      if (cluster.change().isPresent()) {
+        found.addAll(as(Identity.CHANGE, roles.get()));
+      } else {
+        found.add(Diagnosis.leftOut(part() + ".change", messages.text("change.none")));
+      }
+      return found;
+    } catch (KubernetesClientException e) {
+      return List.of(unreached(address, e));
+    }
+  }
+
+  /** What its identities may not do of these roles, or why it cannot be asked. */
+  public List<String> lacking(ClusterRoles needed) {
+    List<String> found = new ArrayList<>();
+    for (Identity identity :
+        cluster.change().isPresent()
+            ? List.of(Identity.READ, Identity.CHANGE)
+            : List.of(Identity.READ)) {
+      KubernetesClient client = clients.of(cluster.name(), identity);
+      SelfReview self = new SelfReview(client);
+      SortedSet<Right> rights = NeededRights.of(new TreeMap<>(Map.of("", needed)), identity).all();
+      try {
+        rights.removeAll(self.held(rights));
+        if (!rights.isEmpty()) {
+          found.add(
+              messages.text(
+                  "rights.lacking",
+                  user(self),
+                  rights.stream().map(Right::toString).collect(Collectors.joining(", "))));
+        }
+      } catch (KubernetesClientException e) {
+        return List.of(unreached(client.getMasterUrl().toString(), e).text());
+      }
+    }
+    return found;
+  }
+
+  private String user(SelfReview self) {
+    return self.user().orElseGet(() -> messages.text("user.unknown"));
+  }
+
+  private List<Diagnosis> as(Identity identity, Supplier<SortedMap<String, ClusterRoles>> wanted) {
+    String part = identity == Identity.READ ? part() : part() + ".change";
+    KubernetesClient client = clients.of(cluster.name(), identity);
+    SelfReview self = new SelfReview(client);
+    String user = user(self);
+    List<Diagnosis> found = new ArrayList<>();
+    String does = messages.text(identity == Identity.READ ? "reads" : "changes", user);
+    found.add(enough(part, does, NeededRights.of(wanted.get(), identity), self));
+    List<String> tooMuch = Escalation.held(client);
+    if (!tooMuch.isEmpty()) {
+      found.add(
+          Diagnosis.degraded(
+              part,
+              messages.text("strong", user, String.join(", ", tooMuch)),
+              messages.text("strong.fix")));
+    }
+    return found;
+  }
+
+  private Diagnosis enough(String part, String does, NeededRights needed, SelfReview self) {
+    Set<Right> held = new HashSet<>(self.held(needed.all()));
+    Map<String, Right> lacking = needed.lacking(held::contains);
+    int all = needed.byRunbook().size();
+    if (lacking.isEmpty()) {
+      return Diagnosis.good(part, does + messages.text("rights.all"));
+    }
+    String examples =
+        lacking.entrySet().stream()
+            .limit(NAMED)
+            .map(one -> messages.text("rights.example", one.getKey(), one.getValue()))
+            .collect(Collectors.joining(", "));
+    return Diagnosis.degraded(
+        part,
+        does + messages.text("rights.some", lacking.size(), all, examples),
+        messages.text("rights.fix"));
+  }
+
+  private Diagnosis unreached(String address, KubernetesClientException e) {
+    String why =
+        new KubernetesFailures()
+            .read(e)
+            .or(() -> new NetworkFailures().read(e))
+            .map(TargetFailure::message)
+            .orElseGet(() -> CauseText.of(e));
+    return Diagnosis.degraded(
+        part(),
+        messages.text("unreached", address, why),
+        messages.text("unreached.fix", cluster.name()));
+  }
+}

@@ -1,0 +1,65 @@
+package dev.tasuki.activities.kubernetes.access;
+
+import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import io.fabric8.kubernetes.api.model.NamedContext;
+import io.fabric8.kubernetes.client.Config;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Reads a kubeconfig strictly. Left to itself, the Kubernetes client takes the file's current
+ * context where the wanted one is missing, and a default address where the cluster is: both may be
+ * another cluster than the one that was meant.
+ */
+final class Kubeconfigs {
+  private Kubeconfigs() {}
+
+  /**
+   * The settings of one context.
+   *
+   * @param needsServer false where tasuki.yml itself has the address of the API server
+   * @throws RunbookException {@code TARGET_UNCONFIGURED}
+   */
+  static Config read(String cluster, Login.Kubeconfig at, boolean needsServer) {
+    String file = at.file().map(Path::toString).orElse("$KUBECONFIG");
+    Optional<String> wanted = at.context().filter(name -> !name.isEmpty());
+    Config config = parse(cluster, file, at.file(), wanted);
+    if (at.file().isEmpty() && wanted.isEmpty()) {
+      // The client may have found the service account of a pod instead.
+      return config;
+    }
+    Optional<String> found =
+        Optional.ofNullable(config.getCurrentContext()).map(NamedContext::getName);
+    if (wanted.isPresent() && !found.equals(wanted)) {
+      throw broken(
+          "the kubeconfig \"%s\" of cluster \"%s\" has no context \"%s\"; add it, or correct \"context\" in tasuki.yml"
+              .formatted(file, cluster, wanted.get()));
+    }
+    if (needsServer && (found.isEmpty() || config.getFileWithCluster() == null)) {
+      throw broken(
+          "the kubeconfig \"%s\" of cluster \"%s\" names no API server; it needs a context with a cluster, chosen by \"current-context\" or by \"context\" in tasuki.yml"
+              .formatted(file, cluster));
+    }
+    return config;
+  }
+
+  private static Config parse(
+      String cluster, String name, Optional<Path> file, Optional<String> context) {
+    try {
+      return file.isPresent()
+          ? Config.fromKubeconfig(context.orElse(null), file.get().toFile())
+          : Config.autoConfigure(context.orElse(null));
+    } catch (RuntimeException quotesTheFile) {
+      // Not kept as the cause: a parser quotes the text that it stopped at, which may be a token.
+      throw broken(
+          "the kubeconfig \"%s\" of cluster \"%s\" cannot be parsed; expected a kubeconfig in YAML, or in JSON if it begins with a brace. Correct the file, then retry"
+              .formatted(name, cluster));
+    }
+  }
+
+  private static RunbookException broken(String message) {
+    return new RunbookException(RunbookError.TARGET_UNCONFIGURED, message);
+  }
+}

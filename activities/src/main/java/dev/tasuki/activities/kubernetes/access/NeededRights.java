@@ -1,0 +1,73 @@
+package dev.tasuki.activities.kubernetes.access;
+
+import dev.tasuki.catalogue.Permission.Rbac;
+import dev.tasuki.catalogue.permission.ClusterRoles;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * What runbooks need of one identity of a cluster.
+ *
+ * @param byRunbook those that need nothing are not there
+ */
+record NeededRights(SortedMap<String, SortedSet<Right>> byRunbook) {
+  /** One verb of one resource, or of one URL that begins with a slash. */
+  record Right(String verb, String group, String resource) implements Comparable<Right> {
+    @Override
+    public int compareTo(Right other) {
+      return toString().compareTo(other.toString());
+    }
+
+    @Override
+    public String toString() {
+      return verb + " " + resource + (group.isEmpty() ? "" : "." + group);
+    }
+  }
+
+  static NeededRights of(SortedMap<String, ClusterRoles> roles, Identity identity) {
+    SortedMap<String, SortedSet<Right>> byRunbook = new TreeMap<>();
+    roles.forEach(
+        (runbook, both) -> {
+          SortedSet<Right> rights = rights(identity == Identity.READ ? both.read() : both.change());
+          if (!rights.isEmpty()) {
+            byRunbook.put(runbook, rights);
+          }
+        });
+    return new NeededRights(byRunbook);
+  }
+
+  private static SortedSet<Right> rights(List<Rbac> rules) {
+    return rules.stream()
+        .flatMap(
+            rule ->
+                rule.verbs().stream().map(verb -> new Right(verb, rule.group(), rule.resource())))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Each once. */
+  SortedSet<Right> all() {
+    return byRunbook.values().stream()
+        .flatMap(Collection::stream)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The first right that each runbook lacks; those that lack none are not there. */
+  Map<String, Right> lacking(Predicate<Right> held) {
+    Map<String, Right> lacking = new LinkedHashMap<>();
+    byRunbook.forEach(
+        (runbook, rights) ->
+            rights.stream()
+                .filter(held.negate())
+                .findFirst()
+                .ifPresent(right -> lacking.put(runbook, right)));
+    return lacking;
+  }
+}

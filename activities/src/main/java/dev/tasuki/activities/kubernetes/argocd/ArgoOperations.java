@@ -1,0 +1,202 @@
+package dev.tasuki.activities.kubernetes.argocd;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.object.Conflicts;
+import dev.tasuki.activities.kubernetes.object.OneObject;
+import dev.tasuki.activities.kubernetes.object.Resumed;
+import dev.tasuki.activities.kubernetes.view.AnswerLimits;
+import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Hand.Outcome;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.argocd.OperationEnd;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Has Argo CD carry out one operation, and sees to its end. */
+final class ArgoOperations {
+  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
+  private static final int MESSAGE = 1_000;
+
+  private final OneObject place;
+  private final Attempt attempt;
+  private final InstantSource clock;
+  private final Instant until;
+  private final String shown;
+
+  ArgoOperations(
+      KubernetesClients clients,
+      Attempt attempt,
+      InstantSource clock,
+      String namespace,
+      String application,
+      Duration within) {
+    this.place = ArgoApplication.place(clients, attempt, namespace, application);
+    this.attempt = attempt;
+    this.clock = clock;
+    this.until = clock.instant().plus(within);
+    this.shown = "Application \"%s/%s\"".formatted(namespace, application);
+  }
+
+  ArgoApplication read(String action) {
+    return new ArgoApplication(place.getToChange(action));
+  }
+
+  /**
+   * Prepares to ask for an operation, unless a lost attempt has, and to wait for its end.
+   *
+   * @param operation throws where it must not be
+   */
+  Prepared<OperationEnd> prepare(
+      ArgoApplication read,
+      Map<String, Object> facts,
+      List<Text> effects,
+      Supplier<SortedMap<String, Object>> operation,
+      boolean dryRun) {
+    Function<ArgoApplication, Outcome<OperationEnd>> waiting =
+        asked -> {
+          OperationEnd end = end(asked);
+          return new Outcome<>(dryRun ? end.tried() : end, !dryRun);
+        };
+    if (read.made(attempt.call()).isPresent()) {
+      return Prepared.awaited(facts, effects, () -> read, waiting)
+          .afterLoss(Resumed.approved(attempt.call()));
+    }
+    List<Text> lines = new ArrayList<>(effects);
+    if (!read.ended()) {
+      lines.add(Text.of("argocd.busy", read.operation()));
+    }
+    return Prepared.awaited(facts, lines, () -> ask(read, operation.get()), waiting);
+  }
+
+  /**
+   * Takes back what a closed sync window holds: Argo CD would keep it and deploy by itself when the
+   * window opens, when nobody expects it any more.
+   */
+  private void withdrawWhatAWindowHolds() {
+    boolean withdrawn =
+        Conflicts.readAgain(
+            attempt,
+            () -> {
+              ArgoApplication now = new ArgoApplication(place.get());
+              if (now.made(attempt.call()).isEmpty() || !now.heldByWindow()) {
+                return false;
+              }
+              Map<String, Object> patch = new HashMap<>();
+              patch.put("operation", null);
+              patch.put("status", Collections.singletonMap("operationState", null));
+              var _ = place.merge(now.object(), patch, "");
+              return true;
+            });
+    if (withdrawn) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID, Text.of("argocd.sync-window", shown).english());
+    }
+  }
+
+  private ArgoApplication ask(ArgoApplication read, SortedMap<String, Object> operation) {
+    if (!read.ended()) {
+      throw new RunbookException(
+          RunbookError.TARGET_CONFLICT,
+          "another operation is under way on %s (%s); wait for its end, or break it off with"
+                  .formatted(shown, read.operation())
+              + " argocd.terminate");
+    }
+    if (read.beingDeleted()) {
+      throw new RunbookException(RunbookError.TARGET_INVALID, shown + " is being deleted");
+    }
+    Map<String, Object> patch = new TreeMap<>();
+    patch.put("operation", operation);
+    if (!read.state().isEmpty()) {
+      // As Argo CD's own API does: how the last one ended is in the history, and is not this one's.
+      patch.put("status", Collections.singletonMap("operationState", null));
+    }
+    return new ArgoApplication(place.merge(read.object(), patch, ""));
+  }
+
+  private OperationEnd end(ArgoApplication asked) {
+    ArgoApplication now = asked;
+    while (true) {
+      if (now.made(attempt.call()).isEmpty()) {
+        throw new RunbookException(
+            RunbookError.OUTCOME_UNKNOWN,
+            "another operation took the place of this step's on %s before its end was seen"
+                .formatted(shown));
+      }
+      if (now.ended()) {
+        return ended(now);
+      }
+      if (now.heldByWindow()) {
+        withdrawWhatAWindowHolds();
+      }
+      String phase = now.takenUp(attempt.call()) ? now.phase() : "waits for Argo CD";
+      attempt.progress(
+          Map.of(
+              "line",
+              AnswerLimits.text(
+                  "%s: %s %s".formatted(shown, phase, Tree.text(now.state(), "message")).strip())));
+      if (clock.instant().isAfter(until)) {
+        throw new RunbookException(
+            RunbookError.OUTCOME_UNKNOWN,
+            "the operation on %s goes on (%s); it was not broken off".formatted(shown, phase));
+      }
+      attempt.pause(BETWEEN_LOOKS);
+      now = new ArgoApplication(place.get());
+    }
+  }
+
+  private OperationEnd ended(ArgoApplication now) {
+    Map<String, Object> state = now.state();
+    String message = Tree.text(state, "message");
+    List<OperationEnd.Synced> resources =
+        Tree.maps(state, "syncResult", "resources").stream().map(ArgoOperations::synced).toList();
+    if (!now.phase().equals("Succeeded")) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID,
+          "Argo CD ended the operation on %s as %s: %s%s"
+              .formatted(shown, now.phase(), message, failed(resources)));
+    }
+    return new OperationEnd(
+        true,
+        now.phase(),
+        ShortText.of(message, MESSAGE),
+        AnswerLimits.text(ArgoApplication.revisions(Tree.map(state, "syncResult"), ", ")),
+        AnswerLimits.some(resources),
+        resources.size());
+  }
+
+  private static OperationEnd.Synced synced(Map<String, Object> resource) {
+    return new OperationEnd.Synced(
+        Tree.text(resource, "kind"),
+        Tree.text(resource, "namespace"),
+        Tree.text(resource, "name"),
+        Tree.text(resource, "status"),
+        AnswerLimits.text(Tree.text(resource, "message")));
+  }
+
+  private static String failed(List<OperationEnd.Synced> resources) {
+    List<String> failed =
+        resources.stream()
+            .filter(resource -> resource.status().equals("SyncFailed"))
+            .map(
+                resource ->
+                    "%s %s: %s".formatted(resource.kind(), resource.name(), resource.message()))
+            .toList();
+    return failed.isEmpty() ? "" : "; " + String.join("; ", ShortList.of(failed, 3));
+  }
+}

@@ -1,0 +1,78 @@
+package dev.tasuki.activities.kubernetes.argocd;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.object.ObjectHandler;
+import dev.tasuki.activities.kubernetes.object.OneObject;
+import dev.tasuki.activities.kubernetes.object.RunMark;
+import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.argocd.PauseAutosync;
+import dev.tasuki.catalogue.argocd.PauseAutosync.Input;
+import dev.tasuki.catalogue.argocd.PauseAutosync.Output;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Switches the automated sync of an Application off, once, and marks it as this run's. */
+public record PauseAutosyncHandler(KubernetesClients clients)
+    implements ObjectHandler<Input, Output> {
+
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    OneObject place =
+        ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+    ArgoApplication read = new ArgoApplication(place.getToChange(contract().name()));
+    String mark = RunMark.of(attempt.call().run());
+    if (!read.syncsByItself()) {
+      boolean ours = read.hasAutomatedSync() && read.pausedBy().equals(mark);
+      return Prepared.nothing(
+          identity(read),
+          List.of(Text.of("argocd.manual", input.application())),
+          new Output(ours, revision(read)),
+          ours);
+    }
+    List<Text> effects = new ArrayList<>();
+    effects.add(Text.of("argocd.pause", input.application(), revision(read)));
+    read.owner().ifPresent(owner -> effects.add(Text.of("argocd.owner", owner)));
+    return Prepared.change(
+            identity(read),
+            effects,
+            () -> {
+              rehearse(place, read, mark);
+              var _ = place.merge(read.object(), patch(mark), "");
+              return new Output(true, revision(read));
+            })
+        .rehearsedUnlessDiagnosing(attempt.call(), () -> rehearse(place, read, mark));
+  }
+
+  /** A server that does not know the field forgets it, and the sync would go on. */
+  private static void rehearse(OneObject place, ArgoApplication read, String mark) {
+    if (new ArgoApplication(place.rehearseMerge(read.object(), patch(mark), "")).syncsByItself()) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID,
+          "this Argo CD does not know \"syncPolicy.automated.enabled\", so that automated sync"
+              + " cannot be paused without losing its settings; it takes Argo CD 3.1 or later");
+    }
+  }
+
+  private static Map<String, Object> patch(String mark) {
+    return Map.of(
+        "metadata",
+        Map.of("annotations", Map.of(PauseAutosync.OWNER_ANNOTATION, mark)),
+        "spec",
+        Map.of("syncPolicy", Map.of("automated", Map.of("enabled", false))));
+  }
+
+  static Map<String, Object> identity(ArgoApplication read) {
+    return Map.of(PauseAutosync.UID, read.uid());
+  }
+
+  private static String revision(ArgoApplication read) {
+    String all = ArgoApplication.revisions(Tree.map(read.object(), "status", "sync"), ",");
+    return all.length() <= 128 ? all : all.substring(0, 128);
+  }
+}

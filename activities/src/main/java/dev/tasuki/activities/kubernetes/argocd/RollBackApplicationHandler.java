@@ -1,0 +1,120 @@
+package dev.tasuki.activities.kubernetes.argocd;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.object.ObjectHandler;
+import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.argocd.OperationEnd;
+import dev.tasuki.catalogue.argocd.RollBackApplication;
+import dev.tasuki.catalogue.argocd.RollBackApplication.Input;
+import dev.tasuki.catalogue.argocd.SyncApplication;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Has Argo CD bring back what an Application had deployed before. */
+public record RollBackApplicationHandler(KubernetesClients clients, InstantSource clock)
+    implements ObjectHandler<Input, OperationEnd> {
+
+  @Override
+  public Prepared<OperationEnd> prepare(Input input, Attempt attempt) {
+    ArgoOperations operations =
+        new ArgoOperations(
+            clients, attempt, clock, input.namespace(), input.application(), input.within());
+    ArgoApplication application = operations.read(contract().name());
+    Map<String, Object> before = before(input, application, attempt);
+    List<Text> effects = new ArrayList<>();
+    effects.add(
+        Text.of(
+            "argocd.back",
+            input.application(),
+            ArgoApplication.revisions(before, ", "),
+            ArgoApplication.shown(ArgoApplication.sources(before))));
+    if (input.prune()) {
+      effects.add(Text.of("argocd.deletes"));
+    }
+    if (application.syncsByItself()) {
+      effects.add(Text.of("argocd.auto"));
+    }
+    return operations.prepare(
+        application,
+        facts(application, before),
+        effects,
+        () -> ArgoApplication.operation(attempt.call(), sync(input, application, before)),
+        /* dryRun= */ false);
+  }
+
+  /**
+   * What the history has under the id. Once a lost attempt has asked for it, what it asked for: the
+   * history is short, and the rollback itself may have pushed the entry out.
+   */
+  private static Map<String, Object> before(
+      Input input, ArgoApplication application, Attempt attempt) {
+    Optional<SortedMap<String, Object>> asked =
+        application.made(attempt.call()).map(operation -> Tree.map(operation, "sync"));
+    if (asked.isPresent()) {
+      return asked.get();
+    }
+    List<SortedMap<String, Object>> history = Tree.maps(application.object(), "status", "history");
+    SortedMap<String, Object> found =
+        history.stream()
+            .filter(entry -> Tree.text(entry, "id").equals(String.valueOf(input.id())))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new RunbookException(
+                        RunbookError.TARGET_NOT_FOUND,
+                        "the history of Application \"%s/%s\" has no id %d; it has %s"
+                            .formatted(
+                                input.namespace(),
+                                input.application(),
+                                input.id(),
+                                history.stream().map(entry -> Tree.text(entry, "id")).toList())));
+    if (ArgoApplication.sources(found).isEmpty()) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID,
+          "the history of Application \"%s/%s\" does not say from where id %d came"
+              .formatted(input.namespace(), input.application(), input.id()));
+    }
+    return found;
+  }
+
+  private static SortedMap<String, Object> facts(
+      ArgoApplication application, Map<String, Object> before) {
+    SortedMap<String, Object> facts = new TreeMap<>();
+    facts.put(SyncApplication.UID, application.uid());
+    facts.put(RollBackApplication.REVISION, ArgoApplication.revisions(before, ", "));
+    facts.put(
+        SyncApplication.SOURCE, ArgoApplication.shown(ArgoApplication.sources(before)).english());
+    return facts;
+  }
+
+  private static SortedMap<String, Object> sync(
+      Input input, ArgoApplication application, Map<String, Object> before) {
+    if (application.syncsByItself()) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID,
+          Text.of("argocd.would-resync", input.namespace(), input.application()).english());
+    }
+    SortedMap<String, Object> sync = new TreeMap<>();
+    sync.put("prune", input.prune());
+    // As Argo CD's own rollback: without hooks.
+    sync.put("syncStrategy", Map.of("apply", Map.of()));
+    List<String> options = application.syncOptions();
+    if (!options.isEmpty()) {
+      sync.put("syncOptions", options);
+    }
+    for (String copied : List.of("revision", "revisions", "source", "sources")) {
+      Tree.at(before, copied).ifPresent(value -> sync.put(copied, value));
+    }
+    return sync;
+  }
+}

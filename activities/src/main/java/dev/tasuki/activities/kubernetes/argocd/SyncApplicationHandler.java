@@ -1,0 +1,168 @@
+package dev.tasuki.activities.kubernetes.argocd;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.object.Effects;
+import dev.tasuki.activities.kubernetes.object.ObjectHandler;
+import dev.tasuki.activities.kubernetes.view.AnswerLimits;
+import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.argocd.OperationEnd;
+import dev.tasuki.catalogue.argocd.SyncApplication;
+import dev.tasuki.catalogue.argocd.SyncApplication.Input;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Has Argo CD sync an Application. */
+public record SyncApplicationHandler(KubernetesClients clients, InstantSource clock)
+    implements ObjectHandler<Input, OperationEnd> {
+  private static final int SHOWN = 10;
+
+  @Override
+  public Prepared<OperationEnd> prepare(Input input, Attempt attempt) {
+    ArgoOperations operations =
+        new ArgoOperations(
+            clients, attempt, clock, input.namespace(), input.application(), input.within());
+    ArgoApplication application = operations.read(contract().name());
+    List<Text> effects = new ArrayList<>();
+    effects.add(effect(input, ArgoApplication.shown(application.sources())));
+    List<String> pruned = pruned(input, application);
+    if (input.prune()) {
+      effects.add(
+          pruned.isEmpty()
+              ? Text.of("argocd.keep")
+              : Text.of(
+                  "argocd.prune",
+                  pruned.size(),
+                  Text.join(", ", Effects.first(SHOWN, Effects.data(pruned)))));
+    }
+    if (input.force()) {
+      effects.add(Text.of("argocd.anew"));
+    }
+    return operations.prepare(
+        application,
+        facts(input, application),
+        effects,
+        () -> operation(input, application, attempt),
+        input.dryRun());
+  }
+
+  private static SortedMap<String, Object> operation(
+      Input input, ArgoApplication application, Attempt attempt) {
+    SortedMap<String, Object> operation =
+        ArgoApplication.operation(attempt.call(), sync(input, application));
+    // As Argo CD's own API does for a sync, and not for a rollback.
+    Tree.at(application.object(), "spec", "syncPolicy", "retry")
+        .ifPresent(retry -> operation.put("retry", retry));
+    return operation;
+  }
+
+  private static Text effect(Input input, Text sources) {
+    String to =
+        input.revisions().isEmpty() ? input.revision() : String.join(", ", input.revisions());
+    return to.isEmpty()
+        ? Text.of(input.dryRun() ? "argocd.try" : "argocd.sync", input.application(), sources)
+        : Text.of(
+            input.dryRun() ? "argocd.try.to" : "argocd.sync.to", input.application(), sources, to);
+  }
+
+  private static SortedMap<String, Object> facts(Input input, ArgoApplication application) {
+    SortedMap<String, Object> facts = new TreeMap<>();
+    facts.put(SyncApplication.UID, application.uid());
+    facts.put(SyncApplication.SOURCE, ArgoApplication.shown(application.sources()).english());
+    facts.put(SyncApplication.PRUNED, pruned(input, application));
+    return facts;
+  }
+
+  private static List<String> pruned(Input input, ArgoApplication application) {
+    if (!input.prune()) {
+      return List.of();
+    }
+    return Tree.maps(application.object(), "status", "resources").stream()
+        .filter(resource -> Tree.yes(resource, "requiresPruning"))
+        .map(
+            resource ->
+                "%s %s/%s"
+                    .formatted(
+                        Tree.text(resource, "kind"),
+                        Tree.text(resource, "namespace"),
+                        Tree.text(resource, "name")))
+        .sorted()
+        .toList();
+  }
+
+  private static SortedMap<String, Object> sync(Input input, ArgoApplication application) {
+    check(input, application);
+    SortedMap<String, Object> sync = new TreeMap<>();
+    sync.put("prune", input.prune());
+    sync.put("dryRun", input.dryRun());
+    // Hooks run as they would by a button; "apply" alone would leave them out.
+    sync.put("syncStrategy", Map.of("hook", Map.of("force", input.force())));
+    List<String> options = input.options().isEmpty() ? application.syncOptions() : input.options();
+    if (!options.isEmpty()) {
+      sync.put("syncOptions", options);
+    }
+    if (!input.resources().isEmpty()) {
+      sync.put(
+          "resources", input.resources().stream().map(SyncApplicationHandler::resource).toList());
+    }
+    if (application.hasSeveralSources()) {
+      if (!input.revisions().isEmpty()) {
+        sync.put("sources", application.sources());
+        sync.put("revisions", input.revisions());
+      }
+    } else if (!input.revision().isEmpty()) {
+      sync.put("revision", input.revision());
+    }
+    return sync;
+  }
+
+  private static void check(Input input, ArgoApplication application) {
+    boolean several = application.hasSeveralSources();
+    int sources = application.sources().size();
+    if (several && !input.revision().isEmpty()) {
+      throw invalid(input, "has %d sources; write \"revisions\", one for each".formatted(sources));
+    }
+    if (!input.revisions().isEmpty() && (!several || input.revisions().size() != sources)) {
+      throw invalid(
+          input,
+          "has %d sources, and \"revisions\" names %d"
+              .formatted(sources, input.revisions().size()));
+    }
+    boolean other =
+        !several
+            && !input.revision().isEmpty()
+            && application.sources().stream()
+                .noneMatch(source -> Tree.text(source, "targetRevision").equals(input.revision()));
+    if ((other || !input.revisions().isEmpty()) && !input.dryRun() && application.syncsByItself()) {
+      throw invalid(
+          input,
+          "syncs by itself and would leave the revision asked for at once; pause that before with"
+              + " argocd.pause-autosync");
+    }
+  }
+
+  private static Map<String, Object> resource(String written) {
+    String[] parts = written.split(":", 3);
+    if (parts.length != 3 || parts[1].isEmpty() || parts[2].isEmpty()) {
+      throw new RunbookException(
+          RunbookError.INPUT_INVALID,
+          "\"resources\" has \"%s\", expected group:Kind:name, such as \"apps:Deployment:api\""
+              .formatted(AnswerLimits.text(written)));
+    }
+    return Map.of("group", parts[0], "kind", parts[1], "name", parts[2]);
+  }
+
+  private static RunbookException invalid(Input input, String complaint) {
+    return new RunbookException(
+        RunbookError.TARGET_INVALID,
+        "Application \"%s/%s\" %s".formatted(input.namespace(), input.application(), complaint));
+  }
+}

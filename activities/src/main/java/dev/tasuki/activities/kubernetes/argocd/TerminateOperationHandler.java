@@ -1,0 +1,64 @@
+package dev.tasuki.activities.kubernetes.argocd;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.object.ObjectHandler;
+import dev.tasuki.activities.kubernetes.object.OneObject;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.argocd.SyncApplication;
+import dev.tasuki.catalogue.argocd.TerminateOperation;
+import dev.tasuki.catalogue.argocd.TerminateOperation.Input;
+import dev.tasuki.catalogue.argocd.TerminateOperation.Output;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Map;
+
+/** Asks Argo CD to break off an operation. */
+public record TerminateOperationHandler(KubernetesClients clients)
+    implements ObjectHandler<Input, Output> {
+  private static final Map<String, Object> TERMINATE =
+      Map.of("status", Map.of("operationState", Map.of("phase", ArgoApplication.TERMINATING)));
+
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    OneObject place =
+        ArgoApplication.place(clients, attempt, input.namespace(), input.application());
+    ArgoApplication read = new ArgoApplication(place.getToChange(contract().name()));
+    if (read.waits()) {
+      return Prepared.change(
+          facts(read),
+          List.of(Text.of("argocd.taken", read.operation())),
+          () -> {
+            throw new RunbookException(
+                RunbookError.TARGET_CONFLICT,
+                Text.of(
+                        "argocd.not-taken-up",
+                        read.operation(),
+                        input.namespace(),
+                        input.application())
+                    .english());
+          });
+    }
+    if (read.ended() || read.phase().equals(ArgoApplication.TERMINATING)) {
+      return Prepared.nothing(
+          facts(read),
+          List.of(Text.of("argocd.idle", input.application())),
+          new Output(false, read.phase(), read.operation().english()),
+          false);
+    }
+    return Prepared.change(
+        facts(read),
+        List.of(Text.of("argocd.break", read.operation(), input.application())),
+        () -> {
+          ArgoApplication now = new ArgoApplication(place.merge(read.object(), TERMINATE, ""));
+          return new Output(true, now.phase(), now.operation().english());
+        });
+  }
+
+  private static Map<String, Object> facts(ArgoApplication read) {
+    return Map.of(
+        SyncApplication.UID, read.uid(), TerminateOperation.OPERATION, read.operation().english());
+  }
+}

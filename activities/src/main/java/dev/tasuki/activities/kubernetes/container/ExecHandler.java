@@ -1,0 +1,172 @@
+package dev.tasuki.activities.kubernetes.container;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.view.AnswerLimits;
+import dev.tasuki.activities.kubernetes.view.FlatFields;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.catalogue.kubernetes.Exec;
+import dev.tasuki.catalogue.kubernetes.Exec.Input;
+import dev.tasuki.catalogue.kubernetes.Exec.Output;
+import dev.tasuki.catalogue.kubernetes.Written;
+import dev.tasuki.configuration.targets.PodWork;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.http.WebSocket;
+import io.fabric8.kubernetes.client.http.WebSocketHandshakeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Runs an allowed command in a container. */
+public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSource clock)
+    implements PreparingHandler<Input, Output> {
+  private static final Duration BETWEEN_LOOKS = Duration.ofMillis(250);
+  private static final int GOING_AWAY = 1001;
+
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    List<String> argv = argv(input);
+    RunningContainer container =
+        RunningContainer.find(
+            clients,
+            attempt.call(),
+            contract().name(),
+            input.namespace(),
+            input.pod(),
+            input.container());
+    return Prepared.change(
+        Map.of(Exec.UID, container.uid(), Exec.ARGV, argv),
+        List.of(
+            Text.of("exec.runs", argv).cut(FlatFields.TEXT),
+            Text.of(
+                "exec.where",
+                container.container(),
+                input.namespace() + "/" + input.pod(),
+                input.within().toSeconds()),
+            Text.of("exec.untried")),
+        () -> send(input, container, argv, attempt));
+  }
+
+  private Output send(Input input, RunningContainer container, List<String> argv, Attempt attempt) {
+    attempt.progress(Map.of("line", AnswerLimits.text("runs " + argv + " in pod " + input.pod())));
+    ExecSocket.Ended ended = run(input, container, argv, attempt);
+    refuseAnother(input, container, attempt);
+    return new Output(
+        ended.exitCode() == 0,
+        ended.exitCode(),
+        FlatFields.text(ended.reason(), FlatFields.TEXT),
+        kept(ended.output()),
+        kept(ended.errors()),
+        container.uid());
+  }
+
+  private List<String> argv(Input input) {
+    PodWork.Command command = works.command(input.command(), input.args(), input.namespace());
+    if (input.again().equals(Exec.SAFE) && !command.safe()) {
+      throw PodWorks.refused(
+          "tasuki.yml does not call command \"%s\" safe; write \"again: never\""
+              .formatted(input.command()));
+    }
+    return command.with(input.args());
+  }
+
+  private ExecSocket.Ended run(
+      Input input, RunningContainer container, List<String> argv, Attempt attempt) {
+    KubernetesClient client = clients.changing(attempt.call());
+    Duration most = contract().timing().request();
+    ExecSocket exec = new ExecSocket();
+    attempt.fence();
+    Instant until = clock.instant().plus(input.within());
+    WebSocket socket =
+        agreed(
+            exec.open(client, input.namespace(), input.pod(), container.container(), argv), most);
+    try {
+      while (!exec.ended().isDone()) {
+        if (clock.instant().isAfter(until)) {
+          throw unknown(
+              "did not end within %d s and may go on".formatted(input.within().toSeconds()));
+        }
+        waitABit(attempt);
+      }
+    } finally {
+      socket.sendClose(GOING_AWAY, "");
+    }
+    ExecSocket.Ended ended = exec.ended().join();
+    if (ended.neverBegan()) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID,
+          "the command did not run: the container has no program \"%s\" (%s)"
+              .formatted(argv.getFirst(), FlatFields.text(ended.reason(), FlatFields.TEXT)));
+    }
+    if (!ended.known() || ended.exitCode() < 0) {
+      throw unknown(
+          "ended without an exit code: " + FlatFields.text(ended.reason(), FlatFields.TEXT));
+    }
+    return ended;
+  }
+
+  private static void waitABit(Attempt attempt) {
+    try {
+      attempt.pause(BETWEEN_LOOKS);
+    } catch (RunbookException e) {
+      // The command is under way: that nobody waits for it any more does not take it back.
+      throw new RunbookException(
+          RunbookError.OUTCOME_UNKNOWN,
+          "the command was under way, and is not waited for any more: " + e.getMessage(),
+          e);
+    }
+  }
+
+  private static RunbookException unknown(String what) {
+    return new RunbookException(RunbookError.OUTCOME_UNKNOWN, "the command " + what);
+  }
+
+  /** The connection, once the server has agreed to it; its refusal in the client's own words. */
+  private static WebSocket agreed(CompletableFuture<WebSocket> asked, Duration most) {
+    try {
+      return asked.get(most.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw unknown("was asked for when this worker was stopped");
+    } catch (TimeoutException e) {
+      var _ = asked.thenAccept(late -> late.sendClose(GOING_AWAY, ""));
+      throw unknown("was asked for, and no answer came within " + most.toSeconds() + " s");
+    } catch (ExecutionException e) {
+      for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+        if (cause instanceof WebSocketHandshakeException refused) {
+          throw new KubernetesClientException(
+              "no connection to the container was made", refused.getResponse().code(), null);
+        }
+      }
+      throw KubernetesClientException.launderThrowable(e);
+    }
+  }
+
+  /** The API takes no UID with a command. One that is gone was not another one. */
+  private void refuseAnother(Input input, RunningContainer container, Attempt attempt) {
+    boolean another =
+        RunningContainer.pod(clients, attempt.call(), input.namespace(), input.pod())
+            .filter(pod -> !pod.getMetadata().getUid().equals(container.uid()))
+            .isPresent();
+    if (another) {
+      throw unknown(
+          "ran while another pod took the name \"%s\"; it ran in one of the two"
+              .formatted(input.pod()));
+    }
+  }
+
+  private Written kept(ExecSocket.Text text) {
+    return works.kept(text.text(), text.cut());
+  }
+}

@@ -1,0 +1,62 @@
+package dev.tasuki.activities.kubernetes.drain;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.node.Nodes;
+import dev.tasuki.activities.kubernetes.view.FlatFields;
+import dev.tasuki.activities.kubernetes.view.PodFields;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.kubernetes.node.DrainNode;
+import dev.tasuki.catalogue.kubernetes.node.DrainPlan;
+import dev.tasuki.catalogue.kubernetes.node.DrainPlan.Input;
+import dev.tasuki.catalogue.kubernetes.node.DrainPlan.Output;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+
+/** Sorts the pods of a node as a drain would. */
+public record DrainPlanHandler(KubernetesClients clients, InstantSource clock)
+    implements ReadingHandler<Input, Output> {
+  private static final int SHOWN = 250;
+
+  @Override
+  public Output read(Input input, Attempt attempt) {
+    Node node = new Nodes(clients).get(attempt.call(), input.node());
+    KubernetesClient client = clients.reading(attempt.call());
+    PodFilters.Sorted sorted =
+        new PodFilters(client, everything(node.getMetadata().getName()), clock.instant())
+            .sort(new PodsOfNode(client, input.node()).now());
+    List<Pod> evict = sorted.evict();
+    List<DrainPlan.Obstacle> obstacles =
+        evict.isEmpty() ? List.of() : new DrainObstacles(new Budgets(client).now()).of(sorted);
+    return new Output(
+        evict.stream().map(PodFields::nameOf).limit(SHOWN).toList(),
+        sorted.leave().stream().limit(SHOWN).toList(),
+        obstacles.stream().limit(SHOWN).toList(),
+        evict.size(),
+        !sorted.lostForGood().isEmpty(),
+        !sorted.localDataLost().isEmpty(),
+        evict.stream().mapToDouble(pod -> requested(pod, "cpu")).sum(),
+        Math.round(evict.stream().mapToDouble(pod -> requested(pod, "memory")).sum()));
+  }
+
+  /** A drain that nothing stops, so that every pod is sorted. */
+  private static DrainNode.Input everything(String node) {
+    return new DrainNode.Input(
+        node, Optional.empty(), true, true, Duration.ofMinutes(20), Optional.empty());
+  }
+
+  private static double requested(Pod pod, String resource) {
+    return PodFields.finished(pod)
+        ? 0
+        : pod.getSpec().getContainers().stream()
+            .map(Container::getResources)
+            .mapToDouble(of -> of == null ? 0 : FlatFields.amount(of.getRequests(), resource))
+            .sum();
+  }
+}

@@ -1,0 +1,39 @@
+package dev.tasuki.activities.kubernetes.helm;
+
+import dev.tasuki.activities.kubernetes.container.ToolJob;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.catalogue.helm.HelmRollback.Input;
+import dev.tasuki.catalogue.helm.HelmRollback.Output;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.util.List;
+
+/** Has helm roll a release back. */
+public record HelmRollbackHandler(ToolJob tool) implements PreparingHandler<Input, Output> {
+  /** By which helm gives up before Kubernetes ends it: then it says why. */
+  private static final Duration EARLIER = Duration.ofSeconds(15);
+
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    return tool.prepare(
+        new ToolJob.Place(input.image(), input.namespace(), input.serviceAccount(), input.within()),
+        args(input),
+        Text.of("helm.back", input.release(), input.releaseNamespace(), input.revision()),
+        attempt,
+        ended -> new Output(ended.succeeded(), ended.reason(), ended.log().text(), ended.job()));
+  }
+
+  private static List<String> args(Input input) {
+    return List.of(
+        "rollback",
+        input.release(),
+        String.valueOf(input.revision()),
+        "--namespace",
+        input.releaseNamespace(),
+        "--wait",
+        "--timeout",
+        input.within().minus(EARLIER).toSeconds() + "s");
+  }
+}

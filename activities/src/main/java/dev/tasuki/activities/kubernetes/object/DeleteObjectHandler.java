@@ -1,0 +1,198 @@
+package dev.tasuki.activities.kubernetes.object;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.view.ObjectDifferences;
+import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.kubernetes.DeleteObject;
+import dev.tasuki.catalogue.kubernetes.DeleteObject.Input;
+import dev.tasuki.catalogue.kubernetes.DeleteObject.Output;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Deletes an object and waits until it is gone. */
+public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock)
+    implements ObjectHandler<Input, Output> {
+  private static final String ASKED = "askedAt";
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /**
+   * How far its deletion has come.
+   *
+   * @param version that it had when this step asked for it; empty if it never did
+   */
+  private record Asked(String version) {
+    boolean changed() {
+      return !version.isEmpty();
+    }
+  }
+
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    OneObject object = new OneObject(clients, attempt, place(input));
+    Optional<GenericKubernetesResource> found = object.findToChange(contract().name());
+    Map<String, Object> facts = approvalFacts(input, found);
+    String what = place(input).shown();
+    Asked before = new Asked(attempt.call().hint().map(hint -> Tree.text(hint, ASKED)).orElse(""));
+    Function<Asked, Outcome<Output>> waiting = asked -> gone(input, attempt, object, asked);
+    if (found.isEmpty()) {
+      return Prepared.awaited(facts, List.of(Text.of("gone", what)), () -> before, waiting);
+    }
+    GenericKubernetesResource there = found.get();
+    String uid = there.getMetadata().getUid();
+    boolean beingDeleted = there.getMetadata().getDeletionTimestamp() != null;
+    if (!uid.equals(input.uid())) {
+      return Prepared.awaited(
+          facts,
+          List.of(Text.of("delete.other-uid", what, uid, input.uid())),
+          () -> {
+            if (!beingDeleted) {
+              throw another(input, uid);
+            }
+            return before;
+          },
+          waiting);
+    }
+    if (beingDeleted) {
+      Text effect = Text.of("deleting.waits", what);
+      return Prepared.awaited(facts, effects(there, effect), () -> before, waiting);
+    }
+    refuseUnexpected(input, there);
+    return Prepared.awaited(
+            facts,
+            effects(there, Text.of("deletes", what, uid), whatItOwns(input)),
+            () -> {
+              String version = there.getMetadata().getResourceVersion();
+              attempt.progress(Map.of(ASKED, version, "line", "deletes %s".formatted(what)));
+              boolean sent = object.delete(there, propagation(input), grace(input));
+              return sent ? new Asked(version) : before;
+            },
+            waiting)
+        .rehearsedBy(() -> object.rehearseDelete(there, propagation(input), grace(input)));
+  }
+
+  private Outcome<Output> gone(Input input, Attempt attempt, OneObject object, Asked asked) {
+    Instant end = clock.instant().plus(input.within());
+    Optional<GenericKubernetesResource> left = approved(object.find(), input);
+    while (left.isPresent() && clock.instant().isBefore(end)) {
+      attempt.progress(
+          Map.of(
+              ASKED,
+              asked.version(),
+              "line",
+              "%s is being deleted%s"
+                  .formatted(place(input).shown(), held(finalizers(left.get())))));
+      attempt.pause(PAUSE);
+      left = approved(object.find(), input);
+    }
+    return new Outcome<>(
+        new Output(
+            asked.changed(),
+            left.isEmpty(),
+            input.uid(),
+            asked.version(),
+            left.map(there -> there.getMetadata().getResourceVersion()).orElse(""),
+            left.map(DeleteObjectHandler::finalizers).orElse(List.of())),
+        asked.changed());
+  }
+
+  private static List<Text> effects(GenericKubernetesResource there, Text... first) {
+    return Effects.of(
+        List.of(first),
+        finalizers(there).stream().map(name -> Text.of("finalizer", name)).toList());
+  }
+
+  private static Text whatItOwns(Input input) {
+    return switch (input.propagation()) {
+      case BACKGROUND -> Text.of("owned.after");
+      case FOREGROUND -> Text.of("owned.before");
+      case ORPHAN -> Text.of("owned.left");
+    };
+  }
+
+  @Override
+  public ContractFacts facts(Input input, Attempt attempt) {
+    return place(input).facts(contract(), input.apiVersion());
+  }
+
+  private ObjectPlace place(Input input) {
+    return ObjectPlace.given(
+        contract().name(), input.apiVersion(), input.kind(), input.namespace(), input.name());
+  }
+
+  /** The object that was meant; what has its name and another UID is none. */
+  private static Optional<GenericKubernetesResource> approved(
+      Optional<GenericKubernetesResource> found, Input input) {
+    return found.filter(there -> there.getMetadata().getUid().equals(input.uid()));
+  }
+
+  private static SortedMap<String, Object> approvalFacts(
+      Input input, Optional<GenericKubernetesResource> found) {
+    SortedMap<String, Object> facts = new TreeMap<>();
+    facts.put(
+        DeleteObject.UID, found.map(there -> there.getMetadata().getUid()).orElse(input.uid()));
+    facts.put(
+        DeleteObject.FINALIZERS, found.map(DeleteObjectHandler::finalizers).orElse(List.of()));
+    return facts;
+  }
+
+  private static List<String> finalizers(GenericKubernetesResource object) {
+    return object.getMetadata().getFinalizers().stream()
+        .sorted()
+        .limit(20)
+        .map(name -> ObjectDifferences.plain(name, 200))
+        .toList();
+  }
+
+  private static String held(List<String> finalizers) {
+    return finalizers.isEmpty() ? "" : ", held by " + String.join(", ", finalizers);
+  }
+
+  private RunbookException another(Input input, String uid) {
+    return new RunbookException(
+        RunbookError.TARGET_CONFLICT,
+        "%s has UID \"%s\", not \"%s\": another object has taken its name; nothing was deleted"
+            .formatted(place(input).shown(), uid, input.uid()));
+  }
+
+  private void refuseUnexpected(Input input, GenericKubernetesResource there) {
+    List<String> unexpected =
+        input
+            .expectFinalizers()
+            .map(
+                expected ->
+                    finalizers(there).stream().filter(name -> !expected.contains(name)).toList())
+            .orElse(List.of());
+    if (!unexpected.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.TARGET_CONFLICT,
+          Text.of("delete.finalizers", place(input).shown(), String.join(", ", unexpected))
+              .english());
+    }
+  }
+
+  private static String propagation(Input input) {
+    return switch (input.propagation()) {
+      case BACKGROUND -> "Background";
+      case FOREGROUND -> "Foreground";
+      case ORPHAN -> "Orphan";
+    };
+  }
+
+  private static Optional<Long> grace(Input input) {
+    return input.gracePeriod().map(Duration::toSeconds);
+  }
+}

@@ -1,0 +1,47 @@
+package dev.tasuki.activities.kubernetes.object;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.read.ObjectReads;
+import dev.tasuki.activities.kubernetes.view.FlatObjects;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.kubernetes.GetObject.Input;
+import dev.tasuki.catalogue.kubernetes.Kind;
+import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Optional;
+
+/** Reads one object. */
+public record GetObjectHandler(KubernetesClients clients)
+    implements ReadingHandler<Input, KubernetesObject> {
+
+  @Override
+  public KubernetesObject read(Input input, Attempt attempt) {
+    KubernetesClient client = clients.reading(attempt.call());
+    Optional<Kind> known =
+        input.apiVersion().isEmpty()
+            ? Optional.of(Kinds.known(contract().name(), input.kind()))
+            : Optional.empty();
+    ObjectPlace place =
+        new ObjectPlace(
+            known.map(Kind::apiVersion).orElse(input.apiVersion()),
+            input.kind(),
+            input.namespace(),
+            input.name());
+    ObjectNode object =
+        new ObjectReads(client)
+            .get(place.definition(client), input.namespace(), input.name())
+            .orElseThrow(
+                () ->
+                    new RunbookException(
+                        RunbookError.TARGET_NOT_FOUND,
+                        "cluster \"%s\" has no %s"
+                            .formatted(attempt.call().target().name(), place.shown())));
+    return known
+        .map(kind -> FlatObjects.of(client, kind, object, key -> true))
+        .orElseGet(() -> FlatObjects.custom(place.apiVersion(), place.kind(), object));
+  }
+}

@@ -1,0 +1,92 @@
+package dev.tasuki.activities.kubernetes.object;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.view.ObjectDifferences;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.kubernetes.PatchObject;
+import dev.tasuki.catalogue.kubernetes.PatchObject.Input;
+import dev.tasuki.catalogue.kubernetes.PatchObject.Output;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import java.util.List;
+import java.util.Map;
+
+/** Changes fields of an object. */
+public record PatchObjectHandler(KubernetesClients clients)
+    implements ObjectHandler<Input, Output> {
+
+  /** What would be done: the object as it is, and the fields of it that change. */
+  private record Plan(OneObject object, GenericKubernetesResource found, List<String> fields) {
+    Map<String, Object> facts() {
+      return Map.of(PatchObject.UID, found.getMetadata().getUid(), PatchObject.FIELDS, fields);
+    }
+  }
+
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    Plan plan = plan(input, attempt);
+    GenericKubernetesResource found = plan.found();
+    String uid = found.getMetadata().getUid();
+    String shown = place(input).shown();
+    Text what =
+        input.subresource().isEmpty()
+            ? Text.literal(shown)
+            : Text.of("object.subresource", input.subresource(), shown);
+    if (plan.fields().isEmpty()) {
+      boolean ours = Resumed.noted(attempt.call(), uid).isPresent();
+      return Prepared.nothing(
+              plan.facts(), List.of(Text.of("apply.same", what)), output(ours, found, found), ours)
+          .afterLoss(Resumed.facts(attempt.call(), PatchObject.UID, uid));
+    }
+    return Prepared.change(
+        plan.facts(),
+        Effects.of(List.of(Text.of("apply.changes", what)), Effects.data(plan.fields())),
+        () -> {
+          attempt.progress(Map.of("uid", uid, "line", "changes " + shown));
+          return output(
+              true, found, plan.object().merge(found, input.patch(), input.subresource()));
+        });
+  }
+
+  private static Output output(
+      boolean changed, GenericKubernetesResource before, GenericKubernetesResource after) {
+    return new Output(
+        changed,
+        after.getMetadata().getUid(),
+        before.getMetadata().getResourceVersion(),
+        after.getMetadata().getResourceVersion());
+  }
+
+  @Override
+  public ContractFacts facts(Input input, Attempt attempt) {
+    return place(input).facts(contract(), input.apiVersion());
+  }
+
+  private ObjectPlace place(Input input) {
+    return ObjectPlace.given(
+        contract().name(), input.apiVersion(), input.kind(), input.namespace(), input.name());
+  }
+
+  private Plan plan(Input input, Attempt attempt) {
+    GivenFields.check(contract().name(), "patch", input.patch());
+    ObjectPlace place = place(input);
+    OneObject object = new OneObject(clients, attempt, place);
+    GenericKubernetesResource found = object.getToChange(contract().name());
+    String uid = found.getMetadata().getUid();
+    if (!input.uid().isEmpty() && !input.uid().equals(uid)) {
+      throw new RunbookException(
+          RunbookError.TARGET_CONFLICT,
+          "%s has UID \"%s\", not \"%s\": another object has taken its name; nothing was changed"
+              .formatted(place.shown(), uid, input.uid()));
+    }
+    GenericKubernetesResource before =
+        input.subresource().isEmpty() ? found : object.get(input.subresource());
+    GenericKubernetesResource then =
+        object.rehearseMerge(found, input.patch(), input.subresource());
+    return new Plan(object, found, ObjectDifferences.between(before, then));
+  }
+}

@@ -1,0 +1,125 @@
+package dev.tasuki.activities.kubernetes.workload;
+
+import dev.tasuki.activities.kubernetes.view.FlatFields;
+import dev.tasuki.activities.kubernetes.view.Masks;
+import dev.tasuki.activities.kubernetes.view.PodFields;
+import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Symptom;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Picks the container that says most about what is wrong with some pods. */
+final class PodSymptoms {
+  private static final Set<String> STARTING = Set.of("PodInitializing", "ContainerCreating");
+
+  private PodSymptoms() {}
+
+  static boolean evicted(Pod pod) {
+    return "Evicted".equals(pod.getStatus().getReason());
+  }
+
+  static Instant lastRestart(List<Pod> pods) {
+    return pods.stream()
+        .flatMap(PodSymptoms::statuses)
+        .map(status -> time(ended(status.getLastState())))
+        .max(Comparator.naturalOrder())
+        .orElse(Instant.EPOCH);
+  }
+
+  static Symptom worst(List<Pod> pods) {
+    return pods.stream()
+        .filter(pod -> !PodFields.terminating(pod))
+        .max(
+            Comparator.comparing((Pod pod) -> !PodFields.ready(pod) && !PodFields.finished(pod))
+                .thenComparing(pod -> statuses(pod).anyMatch(PodSymptoms::stuck))
+                .thenComparing(pod -> time(ended(worstContainer(pod))))
+                .thenComparing(PodSymptoms::evicted))
+        .map(PodSymptoms::of)
+        .orElse(new Symptom("", "", "", false, "", "", "", 0, 0, 0, 0));
+  }
+
+  private static ContainerStatus worstContainer(Pod pod) {
+    return statuses(pod)
+        .max(
+            Comparator.comparing(PodSymptoms::stuck)
+                .thenComparing(status -> !Boolean.TRUE.equals(status.getReady()))
+                .thenComparing(status -> time(ended(status))))
+        .orElseGet(ContainerStatus::new);
+  }
+
+  private static Symptom of(Pod pod) {
+    ContainerStatus status = worstContainer(pod);
+    Predicate<Container> named = container -> container.getName().equals(status.getName());
+    ResourceRequirements resources =
+        Stream.concat(
+                pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
+            .filter(named)
+            .findFirst()
+            .map(Container::getResources)
+            .orElseGet(ResourceRequirements::new);
+    Optional<ContainerStateWaiting> waiting = waiting(status).filter(_ -> !evicted(pod));
+    String reason =
+        Objects.requireNonNullElse(pod.getStatus().getReason(), pod.getStatus().getPhase());
+    String message = Objects.requireNonNullElse(pod.getStatus().getMessage(), "");
+    ContainerStateTerminated ended = ended(status).orElseGet(ContainerStateTerminated::new);
+    return new Symptom(
+        pod.getMetadata().getName(),
+        FlatFields.text(pod.getSpec().getNodeName(), FlatFields.NAME),
+        FlatFields.text(status.getName(), 63),
+        pod.getSpec().getInitContainers().stream().anyMatch(named),
+        FlatFields.text(waiting.map(ContainerStateWaiting::getReason).orElse(reason), 128),
+        FlatFields.text(
+            Masks.over(waiting.map(ContainerStateWaiting::getMessage).orElse(message)),
+            FlatFields.TEXT),
+        FlatFields.text(ended.getReason(), 128),
+        FlatFields.number(ended.getExitCode()),
+        FlatFields.number(status.getRestartCount()),
+        Math.round(FlatFields.amount(resources.getRequests(), "memory")),
+        Math.round(FlatFields.amount(resources.getLimits(), "memory")));
+  }
+
+  private static Stream<ContainerStatus> statuses(Pod pod) {
+    return Stream.concat(
+        pod.getStatus().getContainerStatuses().stream(),
+        pod.getStatus().getInitContainerStatuses().stream());
+  }
+
+  private static boolean stuck(ContainerStatus status) {
+    return waiting(status)
+        .map(ContainerStateWaiting::getReason)
+        .filter(reason -> !STARTING.contains(reason))
+        .isPresent();
+  }
+
+  private static Optional<ContainerStateWaiting> waiting(ContainerStatus status) {
+    return Optional.ofNullable(status.getState()).map(ContainerState::getWaiting);
+  }
+
+  /** An init container that did its work has not ended in this sense. */
+  private static Optional<ContainerStateTerminated> ended(ContainerStatus status) {
+    return ended(status.getState())
+        .filter(end -> FlatFields.number(end.getExitCode()) != 0)
+        .or(() -> ended(status.getLastState()));
+  }
+
+  private static Optional<ContainerStateTerminated> ended(@Nullable ContainerState state) {
+    return Optional.ofNullable(state).map(ContainerState::getTerminated);
+  }
+
+  private static Instant time(Optional<ContainerStateTerminated> ended) {
+    return FlatFields.moment(ended.map(ContainerStateTerminated::getFinishedAt).orElse(""));
+  }
+}

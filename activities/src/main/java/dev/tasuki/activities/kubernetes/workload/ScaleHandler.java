@@ -1,0 +1,132 @@
+package dev.tasuki.activities.kubernetes.workload;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.object.ObjectHandler;
+import dev.tasuki.activities.kubernetes.object.ObjectPlace;
+import dev.tasuki.activities.kubernetes.object.OneObject;
+import dev.tasuki.activities.kubernetes.object.Resumed;
+import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.kubernetes.workload.Scale;
+import dev.tasuki.catalogue.kubernetes.workload.Scale.Input;
+import dev.tasuki.catalogue.kubernetes.workload.Scale.Output;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Sets the replicas of a workload by its scale. */
+public record ScaleHandler(KubernetesClients clients) implements ObjectHandler<Input, Output> {
+  private static final String PREVIOUS = "previous";
+
+  @Override
+  public Prepared<Output> prepare(Input input, Attempt attempt) {
+    refuseOutside(input);
+    OneObject workload = new OneObject(clients, attempt, place(input));
+    // What guards it stands on the workload; its version is the scale's.
+    GenericKubernetesResource whole = workload.getToChange(contract().name());
+    GenericKubernetesResource read = workload.get("scale");
+    String scaledBy = scaledBy(input, attempt);
+    String uid = read.getMetadata().getUid();
+    long now = replicas(read);
+    if (now == input.replicas()) {
+      Optional<Long> before =
+          Resumed.noted(attempt.call(), uid).map(noted -> Tree.number(noted, PREVIOUS));
+      boolean ours = before.isPresent();
+      return Prepared.nothing(
+              facts(read, scaledBy),
+              effects(Text.of("nothing", Text.of("replicas.already", now)), scaledBy),
+              output(ours, before.orElse(now), scaledBy, read, read),
+              ours)
+          .afterLoss(Resumed.facts(attempt.call(), Scale.UID, uid));
+    }
+    refuseOther(input, now);
+    Text effect = effect(input, now);
+    return Prepared.change(
+            facts(read, scaledBy),
+            effects(effect, scaledBy),
+            () -> {
+              attempt.progress(Map.of("uid", uid, PREVIOUS, now, "line", effect.english()));
+              GenericKubernetesResource after = workload.merge(whole, patch(input), "scale");
+              return output(true, now, scaledBy, read, after);
+            })
+        .rehearsedBy(() -> workload.rehearseMerge(whole, patch(input), "scale"));
+  }
+
+  private static List<Text> effects(Text effect, String scaledBy) {
+    return scaledBy.isEmpty() ? List.of(effect) : List.of(effect, Text.of("scaler", scaledBy));
+  }
+
+  private static SortedMap<String, Object> facts(GenericKubernetesResource read, String scaledBy) {
+    SortedMap<String, Object> facts = new TreeMap<>();
+    facts.put(Scale.UID, read.getMetadata().getUid());
+    facts.put(Scale.SCALED_BY, scaledBy);
+    if (scaledBy.isEmpty()) {
+      facts.put(Scale.REPLICAS, replicas(read));
+    }
+    return facts;
+  }
+
+  private Text effect(Input input, long now) {
+    return Text.of(
+        input.replicas() == 0 ? "replicas.none" : "replicas",
+        place(input).shown(),
+        now,
+        input.replicas());
+  }
+
+  private static Map<String, Object> patch(Input input) {
+    return Map.of("spec", Map.of("replicas", input.replicas()));
+  }
+
+  private static void refuseOutside(Input input) {
+    if (input.replicas() < input.atLeast() || input.replicas() > input.atMost()) {
+      throw new RunbookException(
+          RunbookError.INPUT_INVALID,
+          "\"%d\" replicas are not between atLeast %d and atMost %d; nothing was changed"
+              .formatted(input.replicas(), input.atLeast(), input.atMost()));
+    }
+  }
+
+  private void refuseOther(Input input, long now) {
+    if (input.from() >= 0 && input.from() != now) {
+      throw new RunbookException(
+          RunbookError.TARGET_CONFLICT,
+          "%s has %d replicas, not \"%d\" as the runbook expects; nothing was changed"
+              .formatted(place(input).shown(), now, input.from()));
+    }
+  }
+
+  private String scaledBy(Input input, Attempt attempt) {
+    return new Scalers(clients.reading(attempt.call())).of(place(input));
+  }
+
+  private ObjectPlace place(Input input) {
+    return Workloads.place(contract().name(), input.kind(), input.namespace(), input.name());
+  }
+
+  private static long replicas(GenericKubernetesResource scale) {
+    return Tree.number(scale, "spec", "replicas");
+  }
+
+  private static Output output(
+      boolean changed,
+      long previous,
+      String scaledBy,
+      GenericKubernetesResource before,
+      GenericKubernetesResource after) {
+    return new Output(
+        changed,
+        previous,
+        scaledBy,
+        before.getMetadata().getUid(),
+        before.getMetadata().getResourceVersion(),
+        after.getMetadata().getResourceVersion());
+  }
+}

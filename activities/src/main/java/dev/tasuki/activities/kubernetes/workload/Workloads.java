@@ -1,0 +1,71 @@
+package dev.tasuki.activities.kubernetes.workload;
+
+import dev.tasuki.activities.kubernetes.object.Kinds;
+import dev.tasuki.activities.kubernetes.object.ObjectPlace;
+import dev.tasuki.activities.kubernetes.view.AnswerLimits;
+import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.catalogue.kubernetes.Kind;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What all hands on workloads read of them. */
+final class Workloads {
+  private Workloads() {}
+
+  static ObjectPlace place(String action, String kind, String namespace, String name) {
+    return ObjectPlace.of(Kinds.known(action, kind), namespace, name);
+  }
+
+  /** How many pods it wants. */
+  static long wanted(GenericKubernetesResource workload) {
+    return Kind.DAEMON_SET.word().equals(workload.getKind())
+        ? Tree.number(workload, "status", "desiredNumberScheduled")
+        : Tree.at(workload, "spec", "replicas").map(replicas -> Tree.number(replicas)).orElse(1L);
+  }
+
+  static SortedMap<String, Object> template(GenericKubernetesResource workload) {
+    return Tree.map(workload, "spec", "template");
+  }
+
+  static String selector(GenericKubernetesResource workload) {
+    Object selector = Tree.map(workload, "spec", "selector");
+    return Stream.concat(
+            Tree.map(selector, "matchLabels").entrySet().stream()
+                .map(label -> label.getKey() + "=" + label.getValue()),
+            Tree.maps(selector, "matchExpressions").stream().map(Workloads::expression))
+        .collect(Collectors.joining(","));
+  }
+
+  private static String expression(SortedMap<String, Object> expression) {
+    String key = Tree.text(expression, "key");
+    String values = String.join(",", Tree.texts(expression, "values"));
+    return switch (Tree.text(expression, "operator")) {
+      case "In" -> "%s in (%s)".formatted(key, values);
+      case "NotIn" -> "%s notin (%s)".formatted(key, values);
+      case "Exists" -> key;
+      case "DoesNotExist" -> "!" + key;
+      case String other ->
+          throw new RunbookException(
+              RunbookError.TARGET_INVALID,
+              "a selector has the operator \"%s\", which Tasuki does not know"
+                  .formatted(AnswerLimits.text(other)));
+    };
+  }
+
+  /** How its pods are replaced when its template changes. */
+  static Text manner(GenericKubernetesResource workload) {
+    String type =
+        Tree.text(workload, "spec", "strategy", "type")
+            + Tree.text(workload, "spec", "updateStrategy", "type");
+    return switch (type) {
+      case "OnDelete" -> Text.of("each-when-somebody");
+      case "Recreate" -> Text.of("all-at-once");
+      default -> Text.of("few-at-time");
+    };
+  }
+}

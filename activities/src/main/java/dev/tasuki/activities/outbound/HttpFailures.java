@@ -1,0 +1,119 @@
+package dev.tasuki.activities.outbound;
+
+import dev.tasuki.activities.dispatch.TargetFailure;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.problem.CauseText;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import okhttp3.Headers;
+
+/** Says what a failed request means, and what to do about it. */
+final class HttpFailures {
+  private static final long LONGEST_WAIT_SECONDS = 3_600;
+  private static final int QUOTED = 300;
+
+  private HttpFailures() {}
+
+  static SystemFailure of(String system, IOException thrown) {
+    if (!(thrown instanceof OutboundHttp.NotSentException)) {
+      return unanswered(
+          thrown instanceof InterruptedIOException
+              ? "the system \"%s\" did not answer in time; see whether it is overloaded"
+                  .formatted(system)
+              : "the system \"%s\" gave no whole HTTP answer; check it and any proxy before it"
+                  .formatted(system));
+    }
+    Throwable cause = Objects.requireNonNull(thrown.getCause());
+    return new SystemFailure(
+        new TargetFailure.Unsent(
+            cause instanceof SSLException
+                ? "no trusted TLS connection to the system \"%s\" could be made; check its url and certificate-authority in tasuki.yml"
+                    .formatted(system)
+                : "the system \"%s\" cannot be reached (%s); check that it runs, and its url in tasuki.yml"
+                    .formatted(system, CauseText.of(cause))));
+  }
+
+  /** Of an answer other than 2xx, whose body is without secrets. */
+  static SystemFailure of(String system, int status, Headers headers, String body) {
+    String said = OutsideText.line(status + " " + body, QUOTED);
+    Optional<Duration> wait = waitAskedFor(headers, Instant.now());
+    // GitHub also limits with 403.
+    if (status == 429 || (status == 403 && (wait.isPresent() || body.contains("rate limit")))) {
+      return new SystemFailure(
+          new TargetFailure.Refused(
+              RunbookError.TARGET_THROTTLED,
+              "the system \"%s\" asks to slow down; try again later. It said: %s"
+                  .formatted(system, said),
+              wait));
+    }
+    if (status >= 500 || status < 400) {
+      // A redirect may follow a change that was made.
+      return unanswered(
+          status >= 500
+              ? "the system \"%s\" is failing; check its status. It said: %s"
+                  .formatted(system, said)
+              : "the system \"%s\" redirects the request (%d); write its final address and names in tasuki.yml"
+                  .formatted(system, status));
+    }
+    return switch (status) {
+      case 401, 403 ->
+          refused(
+              RunbookError.TARGET_DENIED,
+              "the system \"%s\" denies the request; check its credential in tasuki.yml and the rights of that. It said: %s"
+                  .formatted(system, said));
+      case 404, 410 ->
+          refused(
+              RunbookError.TARGET_NOT_FOUND,
+              "the system \"%s\" does not find it; check the step's inputs, the url and what the credential may see. It said: %s"
+                  .formatted(system, said));
+      case 408 ->
+          refused(
+              RunbookError.TARGET_TRANSIENT,
+              "the system \"%s\" is failing; check its status. It said: %s"
+                  .formatted(system, said));
+      default ->
+          refused(
+              status == 409 ? RunbookError.TARGET_CONFLICT : RunbookError.TARGET_INVALID,
+              "the system \"%s\" refuses the request; check the step's inputs. It said: %s"
+                  .formatted(system, said));
+    };
+  }
+
+  static SystemFailure unexpected(String system, String where) {
+    return unanswered(
+        "the answer of the system \"%s\" is not what its API describes (%s); check its kind and url in tasuki.yml"
+            .formatted(system, where));
+  }
+
+  static SystemFailure unanswered(String message) {
+    return new SystemFailure(new TargetFailure.Unanswered(message));
+  }
+
+  static SystemFailure refused(RunbookError code, String message) {
+    return new SystemFailure(new TargetFailure.Refused(code, message, Optional.empty()));
+  }
+
+  /** Systems give seconds, a date, or seconds since the epoch. */
+  static Optional<Duration> waitAskedFor(Headers headers, Instant now) {
+    Stream<String> resets =
+        Stream.of("X-RateLimit-", "RateLimit-")
+            .filter(prefix -> "0".equals(headers.get(prefix + "Remaining")))
+            .map(prefix -> prefix + "Reset");
+    return Stream.concat(Stream.of("Retry-After"), resets)
+        .flatMap(name -> headers.values(name).stream())
+        .filter(value -> value.matches("\\d{1,18}"))
+        .map(Long::valueOf)
+        .findFirst()
+        .or(
+            () ->
+                Optional.ofNullable(headers.getInstant("Retry-After")).map(Instant::getEpochSecond))
+        .map(number -> number > 1_000_000_000 ? number - now.getEpochSecond() : number)
+        .map(seconds -> Duration.ofSeconds(Math.clamp(seconds, 1, LONGEST_WAIT_SECONDS)));
+  }
+}

@@ -1,0 +1,28 @@
+package dev.tasuki.activities.outbound;
+
+import dev.tasuki.values.message.ShortText;
+import java.util.regex.Pattern;
+
+/** Makes text from outside fit to be kept and passed on. */
+public final class OutsideText {
+  /** Control characters, halves of characters, and what turns the direction of writing. */
+  private static final Pattern UNSEEN =
+      Pattern.compile("[\\p{Cc}\\p{Cs}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}&&[^\\n\\t]]");
+
+  private OutsideText() {}
+
+  /** With its lines and tabs, and at most so long. */
+  public static String lines(String text, int most) {
+    return ShortText.of(UNSEEN.matcher(text.replaceAll("\\R", "\n")).replaceAll(""), most);
+  }
+
+  /** As one line that a spreadsheet does not take for a formula, should it be exported. */
+  public static String title(String text, int most) {
+    return ShortText.of(line(text, most).replaceFirst("^[-=+@]", "'$0"), most);
+  }
+
+  /** As one line. */
+  public static String line(String text, int most) {
+    return ShortText.of(lines(text, Integer.MAX_VALUE).replaceAll("\\s+", " ").strip(), most);
+  }
+}

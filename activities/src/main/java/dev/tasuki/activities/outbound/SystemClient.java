@@ -1,0 +1,161 @@
+package dev.tasuki.activities.outbound;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.configuration.systems.NamedSystem;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import okhttp3.Headers;
+import okhttp3.HttpUrl;
+
+/**
+ * Makes the requests to one named system. Its {@code token} goes with each: as a bearer's, or with
+ * {@code user} by basic authentication. Secrets are read anew each time, so they can be rotated.
+ */
+public final class SystemClient {
+  /** So many requests wait for one system; the worker's other slots stay free for the others. */
+  static final int AT_ONCE = 8;
+
+  private final NamedSystem system;
+  private final OutboundHttp http;
+  private final Function<SecretReference, String> secrets;
+  private final Duration limit;
+  private final Semaphore turns = new Semaphore(AT_ONCE, true);
+  private final Map<String, String> used = new ConcurrentHashMap<>();
+
+  SystemClient(
+      NamedSystem system,
+      AddressGuard guard,
+      Function<SecretReference, String> secrets,
+      Duration limit) {
+    this.system = system;
+    this.secrets = secrets;
+    this.limit = limit;
+    OutboundHttp direct = new OutboundHttp(guard);
+    OutboundHttp routed = system.has("proxy") ? direct.through(address("proxy")) : direct;
+    this.http =
+        system.setting("certificate-authority").map(Path::of).map(routed::trusting).orElse(routed);
+  }
+
+  public NamedSystem system() {
+    return system;
+  }
+
+  public String name() {
+    return system.name();
+  }
+
+  /** Its name and where it is, for an approval to rest on. */
+  public String identity() {
+    return Stream.of("url", "events-url", "tenant", "account", "region")
+        .flatMap(key -> system.setting(key).stream())
+        .collect(Collectors.joining(", ", name() + " (", ")"));
+  }
+
+  /** A secret that the system has. From now on it is removed from the system's answers. */
+  public String secret(String key) {
+    String secret = secrets.apply(Objects.requireNonNull(system.secrets().get(key)));
+    used.put(key, secret);
+    return secret;
+  }
+
+  /**
+   * A request below the system's {@code url}.
+   *
+   * @param path such as {@code /issue/{}/comment}
+   * @param values one for each pair of braces; each stays one segment, whatever is in it
+   */
+  public SystemRequest request(String method, String path, Object... values) {
+    return requestBelow("url", method, path, values);
+  }
+
+  /** Likewise, below the address that another of its keys gives. */
+  public SystemRequest requestBelow(String key, String method, String path, Object... values) {
+    HttpUrl.Builder url = address(key).newBuilder();
+    int next = 0;
+    for (String written : path.substring(1).split("/", -1)) {
+      String segment =
+          written.contains("{}") ? written.replace("{}", values[next++].toString()) : written;
+      if (segment.matches("[.\\s]*")) {
+        throw new RunbookException(
+            RunbookError.TARGET_INVALID,
+            "\"%s\" names nothing in the system \"%s\"; check the step's inputs"
+                .formatted(segment, name()));
+      }
+      url.addPathSegment(segment);
+    }
+    SystemRequest request = new SystemRequest(this, method, url);
+    return system.has("token") ? request.header("Authorization", authorization()) : request;
+  }
+
+  private HttpUrl address(String key) {
+    return Optional.ofNullable(HttpUrl.parse(system.required(key)))
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.CONFIGURATION_INVALID,
+                    "\"%s\" of the system \"%s\" is no usable address; correct it in tasuki.yml"
+                        .formatted(key, name())));
+  }
+
+  private String authorization() {
+    String token = secret("token");
+    return system
+        .setting("user")
+        .map(user -> okhttp3.Credentials.basic(user, token, UTF_8))
+        .orElse("Bearer " + token);
+  }
+
+  /** Does work that waits for this system, unless too much does so already. */
+  public <T> T inTurn(Supplier<T> work) {
+    try {
+      if (!turns.tryAcquire(1, TimeUnit.SECONDS)) {
+        throw HttpFailures.refused(
+            RunbookError.TARGET_THROTTLED,
+            "%d requests already wait for the system \"%s\"; see whether it is overloaded"
+                .formatted(AT_ONCE, name()));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new RunbookException(
+          RunbookError.TARGET_TRANSIENT,
+          "the worker is stopping; the attempt was left half-way",
+          e);
+    }
+    try {
+      return work.get();
+    } finally {
+      turns.release();
+    }
+  }
+
+  KnownSecrets secretsWith(Headers sent) {
+    Stream<String> derived =
+        Stream.of("Authorization", "X-Amz-Security-Token")
+            .flatMap(name -> sent.values(name).stream())
+            .map(value -> value.substring(value.lastIndexOf(' ') + 1));
+    return new KnownSecrets(Stream.concat(used.values().stream(), derived).toList());
+  }
+
+  OutboundHttp http() {
+    return http;
+  }
+
+  /** Of one request. */
+  public Duration limit() {
+    return limit;
+  }
+}

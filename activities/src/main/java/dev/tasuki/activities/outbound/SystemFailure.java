@@ -1,0 +1,47 @@
+package dev.tasuki.activities.outbound;
+
+import dev.tasuki.activities.dispatch.FailureReader;
+import dev.tasuki.activities.dispatch.TargetFailure;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.problem.CauseText;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A request to a named system failed. It has no cause, since that may quote a secret. */
+public final class SystemFailure extends RuntimeException {
+  /** For the {@code FailureMapper}. */
+  public static final FailureReader READER =
+      thrown -> thrown instanceof SystemFailure failed ? Optional.of(failed.how) : Optional.empty();
+
+  private static final long serialVersionUID = 1L;
+
+  private final transient TargetFailure how;
+
+  public SystemFailure(TargetFailure how) {
+    super(how.message());
+    this.how = how;
+  }
+
+  public TargetFailure how() {
+    return how;
+  }
+
+  /** Whether the system answered with this refusal. */
+  public boolean is(RunbookError code) {
+    return how instanceof TargetFailure.Refused refused && refused.code() == code;
+  }
+
+  /** Runs what follows a change that was made: its failure must not say that nothing happened. */
+  public static <T> T afterChange(Supplier<T> rest) {
+    try {
+      return rest.get();
+    } catch (RuntimeException e) {
+      throw new SystemFailure(
+          new TargetFailure.Unanswered(
+              e instanceof SystemFailure || e instanceof RunbookException
+                  ? String.valueOf(e.getMessage())
+                  : CauseText.of(e)));
+    }
+  }
+}

@@ -1,0 +1,205 @@
+package dev.tasuki.activities.outbound;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.dispatch.AuditIds;
+import dev.tasuki.activities.dispatch.TargetFailure;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import okhttp3.Headers;
+import okhttp3.HttpUrl;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+
+/** One request to a named system, ended by {@link #read} or {@link #change}. Not thread-safe. */
+public final class SystemRequest {
+  private static final int MOST_MEBIBYTES = 4;
+  private static final int REDIRECTS = 3;
+
+  private final SystemClient client;
+  private final String method;
+  private final HttpUrl.Builder url;
+  private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+  private byte[] body = new byte[0];
+  private Signing signing = (_, _, _) -> Map.of();
+
+  /** Gives the headers that prove who sends a request. */
+  @FunctionalInterface
+  public interface Signing {
+    Map<String, String> headers(String method, URI url, byte[] body);
+  }
+
+  SystemRequest(SystemClient client, String method, HttpUrl.Builder url) {
+    this.client = client;
+    this.method = method;
+    this.url = url;
+    headers.put("Accept", "application/json");
+  }
+
+  public SystemRequest query(String name, Object value) {
+    url.addQueryParameter(name, value.toString());
+    return this;
+  }
+
+  public SystemRequest header(String name, String value) {
+    headers.put(name, value);
+    return this;
+  }
+
+  public SystemRequest json(Object value) {
+    body = Json.write(value).getBytes(UTF_8);
+    return header("Content-Type", "application/json");
+  }
+
+  public SystemRequest form(Map<String, String> fields) {
+    body =
+        new TreeMap<>(fields)
+            .entrySet().stream()
+                .map(
+                    field ->
+                        URLEncoder.encode(field.getKey(), UTF_8)
+                            + "="
+                            + URLEncoder.encode(field.getValue(), UTF_8))
+                .collect(Collectors.joining("&"))
+                .getBytes(UTF_8);
+    return header("Content-Type", "application/x-www-form-urlencoded");
+  }
+
+  public SystemRequest signedBy(Signing signer) {
+    signing = signer;
+    return this;
+  }
+
+  /**
+   * Sends what changes nothing. Redirects are followed while scheme, host and port stay the same.
+   *
+   * @throws SystemFailure unless the answer is 2xx, and JSON or empty
+   */
+  public SystemAnswer read() {
+    return client.inTurn(
+        () -> {
+          HttpUrl to = url.build();
+          for (int hops = 0; ; hops++) {
+            Request request = built(to);
+            OutboundHttp.Received received = send(request);
+            Optional<HttpUrl> next = redirect(to, received);
+            if (next.isEmpty() || hops == REDIRECTS) {
+              return answer(request, received, false);
+            }
+            to = next.get();
+          }
+        });
+  }
+
+  /** As {@link #read}; empty where the system says that there is no such thing. */
+  public Optional<SystemAnswer> find() {
+    try {
+      return Optional.of(read());
+    } catch (SystemFailure e) {
+      if (e.is(RunbookError.TARGET_NOT_FOUND)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  /** Fences, and sends a change once. Throws as {@link #read} does. */
+  public SystemAnswer change(Attempt attempt) {
+    return client.inTurn(
+        () -> {
+          Request request = built(url.build());
+          attempt.fence();
+          try {
+            return answer(request, send(request), true);
+          } catch (SystemFailure e) {
+            if (!(e.how() instanceof TargetFailure.Unanswered)) {
+              AuditIds.refused();
+            }
+            throw e;
+          }
+        });
+  }
+
+  private Request built(HttpUrl to) {
+    Map<String, String> all = new LinkedHashMap<>(headers);
+    all.putAll(signing.headers(method, to.uri(), body));
+    // OkHttp's own complaint would quote the value.
+    if (!all.values().stream().allMatch(value -> value.matches("[ -~]*"))) {
+      throw new RunbookException(
+          RunbookError.SECRET_UNRESOLVED,
+          "a credential of the system \"%s\" has a line break or a character outside ASCII; correct it"
+              .formatted(client.name()));
+    }
+    return new Request.Builder()
+        .url(to)
+        .headers(Headers.of(all))
+        .method(method, method.equals("GET") ? null : RequestBody.create(body))
+        .build();
+  }
+
+  private OutboundHttp.Received send(Request request) {
+    try {
+      return client.http().send(request, client.limit(), MOST_MEBIBYTES << 20);
+    } catch (IOException e) {
+      throw HttpFailures.of(client.name(), e);
+    } catch (RunbookException e) {
+      throw HttpFailures.refused(
+          e.error(),
+          "the system \"%s\" was not asked: %s".formatted(client.name(), e.getMessage()));
+    }
+  }
+
+  private static Optional<HttpUrl> redirect(HttpUrl from, OutboundHttp.Received received) {
+    return Optional.ofNullable(received.headers().get("Location"))
+        .filter(_ -> received.status() / 100 == 3)
+        .map(from::resolve)
+        .filter(to -> Objects.equals(to.resolve("/"), from.resolve("/")));
+  }
+
+  private SystemAnswer answer(Request request, OutboundHttp.Received received, boolean change) {
+    KnownSecrets secrets = client.secretsWith(request.headers());
+    Optional<JsonNode> json = received.cut() ? Optional.empty() : parsed(received.text());
+    if (received.status() / 100 != 2) {
+      // Written anew, JSON spells a secret in one known way.
+      String said = received.cut() ? "" : json.map(JsonNode::toString).orElse(received.text());
+      throw HttpFailures.of(
+          client.name(), received.status(), received.headers(), secrets.removedFrom(said));
+    }
+    if (received.cut() && !change) {
+      throw HttpFailures.refused(
+          RunbookError.TARGET_INVALID,
+          "the answer of the system \"%s\" is larger than %d MiB; ask for less"
+              .formatted(client.name(), MOST_MEBIBYTES));
+    }
+    return new SystemAnswer(
+        client.name(),
+        json.orElseThrow(() -> HttpFailures.unexpected(client.name(), "JSON")),
+        secrets);
+  }
+
+  private static Optional<JsonNode> parsed(String text) {
+    try {
+      return Optional.of(
+          Json.mapper()
+              .reader()
+              .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+              .readTree(text));
+    } catch (JsonProcessingException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package dev.tasuki.activities.recipient;
+
+import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Target;
+import dev.tasuki.values.message.ShortText;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds the members of tasuki.yml whom a step names.
+ *
+ * @param language of those who have none of their own
+ */
+public record Addressees(People people, Locale language, InstantSource clock) {
+  public static final Addressees NOBODY =
+      new Addressees(
+          new People(new TreeMap<>(), new TreeMap<>()), Locale.ENGLISH, InstantSource.system());
+
+  /** Persons, and the members of groups with those who stand in for them; each once, by name. */
+  public List<Member> of(List<String> names, Target target) {
+    return names.stream()
+        .flatMap(name -> name.startsWith("@") ? group(name, target) : Stream.of(person(name)))
+        .distinct()
+        .sorted(Comparator.comparing(Member::name))
+        .toList();
+  }
+
+  public Member person(String name) {
+    return Optional.ofNullable(people.members().get(name)).orElseThrow(() -> unknown(name));
+  }
+
+  public boolean readsJapanese(Member member) {
+    return member.contact().language().orElse(language).equals(Locale.JAPANESE);
+  }
+
+  private Stream<Member> group(String name, Target target) {
+    String role = people.roles().getOrDefault(name, name);
+    String group = role.equals("@owner") ? target.owner() : role;
+    if (!people.groups().containsKey(group)) {
+      throw unknown(name);
+    }
+    return people.membersOf(group, clock.instant()).stream().map(this::person);
+  }
+
+  private static RunbookException unknown(String name) {
+    return new RunbookException(
+        RunbookError.TARGET_UNCONFIGURED,
+        "\"%s\" is no person or group of this worker; add it under people in tasuki.yml"
+            .formatted(ShortText.of(name, 100)));
+  }
+}

@@ -1,0 +1,55 @@
+package dev.tasuki.activities.recipient;
+
+import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Whom something about an incident is for, as the groups stand now.
+ *
+ * @param members each once, by name
+ * @param missed a line for each name that leads to nobody who may know of the incident
+ */
+public record Audience(List<Member> members, List<Text> missed) {
+  public Audience {
+    members = List.copyOf(members);
+    missed = List.copyOf(missed);
+  }
+
+  /** Of a restricted incident, only those of its group. */
+  public static Audience of(List<String> names, IncidentView incident, Addressees addressees) {
+    People people = addressees.people();
+    Instant now = addressees.clock().instant();
+    String only = incident.opening().restrictedTo();
+    SortedMap<String, Member> members = new TreeMap<>();
+    List<Text> missed = new ArrayList<>();
+    for (String name : names) {
+      List<String> meant =
+          (name.startsWith("@") ? people.membersOf(group(name, people), now) : List.of(name))
+              .stream()
+                  .filter(person -> people.members().containsKey(person))
+                  .filter(person -> only.isEmpty() || people.groupsOf(person, now).contains(only))
+                  .toList();
+      meant.forEach(person -> members.put(person, addressees.person(person)));
+      if (meant.isEmpty()) {
+        missed.add(Text.of("notice.nobody", name));
+      }
+    }
+    return new Audience(List.copyOf(members.values()), missed);
+  }
+
+  /** The group that a name means in this installation. */
+  public static String group(String name, People people) {
+    return people.roles().getOrDefault(name, name);
+  }
+
+  public List<String> slackUsers() {
+    return members.stream().flatMap(member -> member.slackUser().stream()).toList();
+  }
+}

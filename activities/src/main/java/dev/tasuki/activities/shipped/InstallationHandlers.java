@@ -1,0 +1,122 @@
+package dev.tasuki.activities.shipped;
+
+import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.dispatch.HandlerList;
+import dev.tasuki.activities.knowledge.ChangeFreezeHandler;
+import dev.tasuki.activities.knowledge.DescribeServiceHandler;
+import dev.tasuki.activities.knowledge.MatchRunbooksHandler;
+import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.activities.probe.DnsLookupHandler;
+import dev.tasuki.activities.probe.HttpProbeHandler;
+import dev.tasuki.activities.probe.InspectTlsHandler;
+import dev.tasuki.activities.probe.ProbeHosts;
+import dev.tasuki.activities.probe.ProbeSecrets;
+import dev.tasuki.activities.probe.SqlProbeHandler;
+import dev.tasuki.activities.probe.TcpProbeHandler;
+import dev.tasuki.activities.recipient.Addressees;
+import dev.tasuki.activities.slack.IncidentRouting;
+import dev.tasuki.activities.slack.OpenChannelHandler;
+import dev.tasuki.activities.slack.PostMessageHandler;
+import dev.tasuki.activities.slack.SendNotificationHandler;
+import dev.tasuki.activities.slack.SlackApi;
+import dev.tasuki.activities.systems.mail.SendMailHandler;
+import dev.tasuki.activities.systems.phone.CallPhoneHandler;
+import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.Freeze;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.configuration.systems.ProbeSettings;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.library.Library;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The handlers that work from what an installation knows: its members, its runbooks and freezes,
+ * and what it lets be probed.
+ *
+ * @param slack absent where Slack is not configured
+ * @param channel id of the one that runs are announced in
+ * @param routing gives the runs of an incident its channel instead
+ */
+public record InstallationHandlers(
+    ProbeSettings probes,
+    Secrets secrets,
+    Addressees people,
+    Supplier<Library> library,
+    Supplier<List<Freeze>> freezes,
+    Function<String, Target> places,
+    Optional<SlackApi> slack,
+    String channel,
+    IncidentRouting routing) {
+  /** Where nothing is configured. */
+  public static final InstallationHandlers NONE =
+      new InstallationHandlers(
+          ProbeSettings.NONE,
+          Secrets.of(Map.of()),
+          Addressees.NOBODY,
+          () -> Library.load(List.of(), StandardCatalogue.get()),
+          List::of,
+          _ -> Target.none(),
+          Optional.empty(),
+          "",
+          IncidentRouting.NONE);
+
+  /**
+   * Those of a configuration.
+   *
+   * @param freezes those of tasuki.yml and those that users declared
+   * @param places the cluster or account of a name; throws for an unknown one
+   */
+  public static InstallationHandlers of(
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      Supplier<List<Freeze>> freezes,
+      Function<String, Target> places,
+      Optional<SlackApi> slack,
+      IncidentRouting routing) {
+    return new InstallationHandlers(
+        configuration.probes(),
+        secrets,
+        new Addressees(configuration.people(), configuration.language(), InstantSource.system()),
+        () -> Library.load(configuration, StandardCatalogue.get()),
+        freezes,
+        places,
+        slack,
+        configuration.slack().map(TasukiConfiguration.Slack::channel).orElse(""),
+        routing);
+  }
+
+  public HandlerList on(Systems systems, AwsCalls aws) {
+    ProbeHosts hosts = new ProbeHosts(probes, systems.guard());
+    ProbeSecrets logins = new ProbeSecrets(secrets, aws);
+    List<ActionHandler<?, ?>> handlers =
+        List.of(
+            new CallPhoneHandler(systems, aws, people),
+            new ChangeFreezeHandler(freezes, places, InstantSource.system()),
+            new DescribeServiceHandler(systems),
+            new DnsLookupHandler(probes),
+            new HttpProbeHandler(hosts, logins),
+            new InspectTlsHandler(hosts, InstantSource.system()),
+            new MatchRunbooksHandler(library, people.language()),
+            new SendMailHandler(systems, aws, people),
+            new SqlProbeHandler(hosts, logins),
+            new TcpProbeHandler(hosts));
+    if (slack.isEmpty()) {
+      return new HandlerList(handlers, Set.of("people.notify", "slack.open-channel", "slack.post"));
+    }
+    PostMessageHandler posting = new PostMessageHandler(slack.get(), channel, routing);
+    return new HandlerList(handlers, Set.of())
+        .with(
+            List.of(
+                posting,
+                new SendNotificationHandler(posting, people),
+                new OpenChannelHandler(slack.get(), people)));
+  }
+}

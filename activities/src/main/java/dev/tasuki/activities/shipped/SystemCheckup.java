@@ -1,0 +1,113 @@
+package dev.tasuki.activities.shipped;
+
+import dev.tasuki.activities.knowledge.DescribeServiceHandler;
+import dev.tasuki.activities.outbound.SystemAnswer;
+import dev.tasuki.activities.outbound.SystemClient;
+import dev.tasuki.activities.outbound.SystemFailure;
+import dev.tasuki.activities.systems.github.GithubRepository;
+import dev.tasuki.activities.systems.mail.SmtpRelay;
+import dev.tasuki.activities.systems.monitoring.MonitoringApis;
+import dev.tasuki.activities.systems.pager.PagerDutyIncidents;
+import dev.tasuki.configuration.systems.NamedSystem;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.doctor.Checkup;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.Diagnosis.Condition;
+import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.problem.ProblemText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Whether the secrets of a named system are there, and it answers a read with them. */
+public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale language)
+    implements Checkup {
+  @Override
+  public String part() {
+    return "systems." + system.name();
+  }
+
+  @Override
+  public List<Diagnosis> look() {
+    try {
+      SystemClient client = apis.systems().client(system);
+      system.secrets().keySet().forEach(client::secret);
+      return read(client).isEmpty()
+          ? found(Condition.LEFT_OUT, "no secret of it is missing; nothing was sent to it")
+          : found(Condition.GOOD, "it answers a read as it is configured");
+    } catch (SystemFailure | RunbookException e) {
+      return found(Condition.DEGRADED, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Something of each answer that only this kind of system has; empty if nothing can be read. */
+  private List<?> read(SystemClient client) {
+    return switch (system.kind()) {
+      case ALERTMANAGER -> List.of(apis.request(client, "GET", "/api/v2/silences").read().list(""));
+      case PROMETHEUS ->
+          List.of(
+              apis.request(client, "GET", "/api/v1/query")
+                  .query("query", 1)
+                  .read()
+                  .list("/data/result"));
+      case DATADOG ->
+          List.of(
+              MonitoringApis.datadog(client, "avg:system.load.1{*}", Duration.ofMinutes(1))
+                  .list("/series"));
+      case PAGERDUTY ->
+          system.has(PagerDutyIncidents.API_KEY)
+              ? List.of(new PagerDutyIncidents(client).newest("tasuki-doctor"))
+              : List.of();
+      case JIRA_CLOUD -> eachProject(key -> issueTypes(client, 3, key).id("/issueTypes/0/id"));
+      case JIRA_DATA_CENTER -> eachProject(key -> issueTypes(client, 2, key).id("/values/0/id"));
+      case GITHUB ->
+          eachProject(
+              name -> new GithubRepository(client, name).request("GET", "").read().id("/id"));
+      case GITLAB ->
+          eachProject(name -> client.request("GET", "/api/v4/projects/{}", name).read().id("/id"));
+      case SMTP -> {
+        new SmtpRelay(client, apis.systems().guard()).check();
+        yield List.of(system.name());
+      }
+      case TWILIO ->
+          List.of(
+              system.has("flow")
+                  ? client.request("GET", "/v2/Flows/{}", system.required("flow")).read().id("/sid")
+                  : client
+                      .request(
+                          "GET",
+                          "/2010-04-01/Accounts/{}/Calls.json",
+                          system.required("account-sid"))
+                      .query("PageSize", 1)
+                      .read()
+                      .list("/calls"));
+      case BACKSTAGE, SERVICE_FILES ->
+          List.of(DescribeServiceHandler.describe(client, "tasuki-doctor"));
+      case CODEPIPELINE, SES, CONNECT -> List.of();
+    };
+  }
+
+  private static SystemAnswer issueTypes(SystemClient client, int version, String project) {
+    return client
+        .request("GET", "/rest/api/{}/issue/createmeta/{}/issuetypes", version, project)
+        .read();
+  }
+
+  private List<String> eachProject(UnaryOperator<String> read) {
+    return system.namesIn("projects").stream()
+        .map(name -> system.required("projects." + name))
+        .map(read)
+        .toList();
+  }
+
+  private List<Diagnosis> found(Condition condition, String text) {
+    return List.of(
+        new Diagnosis(
+            part(),
+            condition,
+            ProblemText.in(Sentences.in(text, language), language),
+            Optional.empty()));
+  }
+}

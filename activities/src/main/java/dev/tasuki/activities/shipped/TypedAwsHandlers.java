@@ -1,0 +1,59 @@
+package dev.tasuki.activities.shipped;
+
+import dev.tasuki.activities.aws.action.AwsSteps;
+import dev.tasuki.activities.aws.action.ec2.GrowVolumeHandler;
+import dev.tasuki.activities.aws.action.ec2.IsolateInstanceHandler;
+import dev.tasuki.activities.aws.action.ec2.ReleaseInstanceHandler;
+import dev.tasuki.activities.aws.action.ec2.SnapshotSetHandler;
+import dev.tasuki.activities.aws.action.eks.UpdateAddonHandler;
+import dev.tasuki.activities.aws.action.eks.UpdateClusterHandler;
+import dev.tasuki.activities.aws.action.eks.UpdateNodegroupHandler;
+import dev.tasuki.activities.aws.action.iam.ActivateAccessKeyHandler;
+import dev.tasuki.activities.aws.action.iam.ContainPrincipalHandler;
+import dev.tasuki.activities.aws.action.iam.DeactivateAccessKeyHandler;
+import dev.tasuki.activities.aws.action.iam.ReleasePrincipalHandler;
+import dev.tasuki.activities.aws.action.query.QueryAthenaHandler;
+import dev.tasuki.activities.aws.action.query.QueryLogsHandler;
+import dev.tasuki.activities.aws.action.rds.CutOverDatabaseHandler;
+import dev.tasuki.activities.aws.action.rds.RestoreDatabaseHandler;
+import dev.tasuki.activities.aws.action.route53.ShiftTrafficHandler;
+import dev.tasuki.activities.aws.action.s3.RestoreVersionsHandler;
+import dev.tasuki.activities.aws.action.s3.RevertRestoreHandler;
+import dev.tasuki.activities.aws.action.ssm.RunAutomationHandler;
+import dev.tasuki.activities.aws.action.ssm.RunCommandHandler;
+import dev.tasuki.activities.aws.action.support.SupportCaseHandler;
+import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activity.ActionHandler;
+import java.time.InstantSource;
+import java.util.List;
+
+/** The handlers of the typed actions that work on an AWS account. */
+public final class TypedAwsHandlers {
+  private TypedAwsHandlers() {}
+
+  public static List<ActionHandler<?, ?>> on(AwsCalls aws, InstantSource clock) {
+    AwsSteps steps = new AwsSteps(aws, clock);
+    return List.of(
+        new ActivateAccessKeyHandler(steps),
+        new ContainPrincipalHandler(steps),
+        new CutOverDatabaseHandler(steps),
+        new DeactivateAccessKeyHandler(steps),
+        new GrowVolumeHandler(steps),
+        new IsolateInstanceHandler(steps),
+        new QueryAthenaHandler(steps),
+        new QueryLogsHandler(steps),
+        new ReleaseInstanceHandler(steps),
+        new ReleasePrincipalHandler(steps),
+        new RestoreDatabaseHandler(steps),
+        new RestoreVersionsHandler(steps),
+        new RevertRestoreHandler(steps),
+        new RunAutomationHandler(steps),
+        new RunCommandHandler(steps),
+        new ShiftTrafficHandler(steps),
+        new SnapshotSetHandler(steps),
+        new SupportCaseHandler(steps),
+        new UpdateAddonHandler(steps),
+        new UpdateClusterHandler(steps),
+        new UpdateNodegroupHandler(steps));
+  }
+}

@@ -1,0 +1,139 @@
+package dev.tasuki.activities.slack;
+
+import com.google.gson.Gson;
+import com.slack.api.model.Message;
+import com.slack.api.model.block.ActionsBlock;
+import com.slack.api.model.block.ContextBlock;
+import com.slack.api.model.block.HeaderBlock;
+import com.slack.api.model.block.LayoutBlock;
+import com.slack.api.model.block.SectionBlock;
+import com.slack.api.util.json.GsonFactory;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.SlackMessage;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.run.RunMessage;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.ShortText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** What remains of an approval request once it is closed: the decision, and what was shown. */
+final class ClosedApprovalRequest {
+  private static final int LONGEST = 300;
+  private static final int MOST_BLOCKS = 49;
+  private static final int MOST_ANSWERS = 5;
+
+  private final Messages messages;
+  private final Gson gson = GsonFactory.createSnakeCase();
+
+  ClosedApprovalRequest(Messages messages) {
+    this.messages = messages;
+  }
+
+  /**
+   * The message with the decision in place of its buttons.
+   *
+   * @param shown the message as it stands in Slack; absent if somebody deleted it
+   */
+  SlackMessage of(RunView view, ApprovalRequestKey key, Optional<Message> shown) {
+    String outcome = outcome(view, key);
+    String decision = decision(view, key, outcome);
+    List<Object> blocks = new ArrayList<>();
+    for (LayoutBlock block : shown.map(Message::getBlocks).orElse(List.of())) {
+      switch (block) {
+        case HeaderBlock header -> {
+          blocks.add(header(outcome, header));
+          blocks.add(Block.Section.of(decision));
+        }
+        // How many had approved, and how to answer.
+        case ActionsBlock _, ContextBlock _ -> {}
+        case SectionBlock section when callsPeople(section) -> {}
+        default -> blocks.add(Json.read(gson.toJson(block), SortedMap.class));
+      }
+    }
+    if (blocks.isEmpty()) {
+      blocks.add(Block.Section.of(decision));
+    }
+    String text = ShortText.of(SlackText.shown(decision), SlackMessage.LONGEST_TEXT);
+    return new SlackMessage(text, Json.write(blocks.stream().limit(MOST_BLOCKS).toList()));
+  }
+
+  private boolean callsPeople(SectionBlock section) {
+    return section.getText() != null
+        && section.getText().getText().startsWith(messages.text("question.call", ""));
+  }
+
+  /** The approval request itself, behind what became of it. */
+  private Block header(String outcome, HeaderBlock header) {
+    String asked = header.getText().getText();
+    String open = messages.text("question.title", "");
+    return Block.Header.of(
+        messages.text(
+            "closed.title." + outcome,
+            asked.startsWith(open) ? asked.substring(open.length()) : asked));
+  }
+
+  private String decision(RunView view, ApprovalRequestKey key, String outcome) {
+    List<String> lines = new ArrayList<>();
+    lines.add(messages.text("closed." + outcome));
+    if (outcome.equals("closed") && view.state().ended()) {
+      lines.add(messages.text("run.result", RunMessage.now(view, messages)));
+    }
+    answers(view, key)
+        .forEach(
+            answer ->
+                lines.add(
+                    messages.text(
+                            "closed.by." + answer.what(),
+                            SlackText.line(answer.person(), 100),
+                            SlackText.date(answer.at()))
+                        + (answer.reason().isEmpty()
+                            ? ""
+                            : ": " + SlackText.line(answer.reason(), LONGEST))));
+    return String.join("\n", lines);
+  }
+
+  private static List<RunView.Answered> answers(RunView view, ApprovalRequestKey key) {
+    return view.answers().stream()
+        .filter(answer -> answer.path().equals(key.gate()))
+        .filter(answer -> answer.revision() == key.revision())
+        .filter(RunView.Answered::atGate)
+        .limit(MOST_ANSWERS)
+        .toList();
+  }
+
+  /** What approvers said decides; what became of the step since is another matter. */
+  private static String outcome(RunView view, ApprovalRequestKey key) {
+    List<RunView.Answered> settled =
+        answers(view, key).stream().filter(RunView.Answered::settled).toList();
+    if (!settled.isEmpty()) {
+      boolean denied = settled.stream().anyMatch(a -> a.what().equals(RunView.Answered.DENY));
+      return denied ? "denied" : "approved";
+    }
+    boolean askedAgain =
+        view.questions().stream()
+                .anyMatch(q -> q.gate().equals(key.gate()) && q.revision() > key.revision())
+            || view.answers().stream()
+                .anyMatch(
+                    a ->
+                        a.atGate() && a.path().equals(key.gate()) && a.revision() > key.revision());
+    if (askedAgain) {
+      return "asked-again";
+    }
+    boolean expired =
+        view.held().stream()
+            .filter(
+                held -> held.path().equals(key.gate()) || held.path().startsWith(key.gate() + "/"))
+            .anyMatch(held -> held.code().equals(RunbookError.QUESTION_CLOSED.id()));
+    if (expired) {
+      return "held";
+    }
+    // A step that is done says nothing about this approval request: it may have been done by hand.
+    return "closed";
+  }
+}

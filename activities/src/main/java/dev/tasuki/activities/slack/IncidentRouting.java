@@ -1,0 +1,87 @@
+package dev.tasuki.activities.slack;
+
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.protocol.incident.IncidentAccess;
+import dev.tasuki.runs.signed.Occasion;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Which channels the messages of a run go to, once its incident is taken into account. */
+public record IncidentRouting(Optional<IncidentAccess> incidents) {
+  /** Where there are no incidents; a restricted run is still shown nowhere. */
+  public static final IncidentRouting NONE = new IncidentRouting(Optional.empty());
+
+  private static final Logger LOG = LoggerFactory.getLogger(IncidentRouting.class);
+
+  /**
+   * The channel of the run's incident before the usual ones. A restricted run has only the private
+   * channel of an incident of the same group, and otherwise none.
+   *
+   * @throws RunbookException that passes, while such an incident has no channel yet
+   */
+  List<String> channels(RunReference run, Optional<Occasion> occasion, List<String> usual) {
+    Optional<String> only = occasion.flatMap(Occasion::restrictedTo);
+    Optional<String> incident = incident(occasion);
+    if (only.isPresent()) {
+      return incident
+          .map(id -> incidents.orElseThrow().view(run, id))
+          .filter(view -> view.opening().restrictedTo().equals(only.get()))
+          .map(IncidentRouting::privateChannel)
+          .stream()
+          .toList();
+    }
+    return Stream.concat(incident.flatMap(this::channel).stream(), usual.stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Who commands the run's incident, if the run asks them something. */
+  Optional<String> askedCommander(Announcement announcement) {
+    boolean asked =
+        announcement.view().questions().stream()
+            .flatMap(question -> question.approvals().stream())
+            .anyMatch(groups -> groups.contains(IncidentView.COMMANDER));
+    try {
+      return incident(announcement.occasion())
+          .filter(_ -> asked)
+          .flatMap(id -> incidents.orElseThrow().view(announcement.run(), id).commander())
+          .map(IncidentView.Said::by);
+    } catch (RunbookException e) {
+      LOG.warn("the commander is not known, and so not mentioned: {}", e.error().id());
+      return Optional.empty();
+    }
+  }
+
+  /** Without a severity, its id is only a label. */
+  private Optional<String> incident(Optional<Occasion> occasion) {
+    return occasion
+        .filter(it -> it.severity().isPresent() && incidents.isPresent())
+        .map(Occasion::incident);
+  }
+
+  private static String privateChannel(IncidentView view) {
+    if (view.channel().isEmpty()) {
+      throw new RunbookException(
+          RunbookError.TARGET_TRANSIENT, "the incident has no channel in Slack");
+    }
+    return view.channel();
+  }
+
+  /** An approval request must not wait for an incident that does not answer. */
+  private Optional<String> channel(String incident) {
+    try {
+      return Optional.of(incidents.orElseThrow().channel(incident)).filter(id -> !id.isEmpty());
+    } catch (RunbookException e) {
+      LOG.warn(
+          "the channel of {} is not known; the usual one serves: {}", incident, e.getMessage());
+      return Optional.empty();
+    }
+  }
+}

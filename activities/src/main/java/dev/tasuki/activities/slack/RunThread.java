@@ -1,0 +1,113 @@
+package dev.tasuki.activities.slack;
+
+import dev.tasuki.protocol.activity.Announced;
+import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.slack.run.ApprovalRequestMessage;
+import dev.tasuki.slack.run.MessageContext;
+import dev.tasuki.slack.run.ReminderMessage;
+import dev.tasuki.slack.run.RunMessage;
+import dev.tasuki.slack.run.Wait;
+import dev.tasuki.slack.run.WaitKey;
+import dev.tasuki.slack.run.WaitMessage;
+import dev.tasuki.slack.run.Waits;
+import dev.tasuki.values.message.Messages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Which messages one announcement sends, and in which order: what calls responders comes first. */
+final class RunThread {
+  static final String RUN = "run";
+
+  private final Announcement announcement;
+  private final RunView view;
+  private final PostedMessages posted;
+  private final Messages texts;
+  private final MessageContext around;
+  private final WaitMessage waitMessage;
+
+  RunThread(
+      Announcement announcement, PostedMessages posted, Messages texts, MessageContext around) {
+    this.announcement = announcement;
+    this.view = announcement.view();
+    this.posted = posted;
+    this.texts = texts;
+    this.around = around;
+    this.waitMessage = new WaitMessage(texts, texts.language(), around);
+  }
+
+  Announced send() {
+    List<PostedMessages.Wanted> wanted = wanted();
+    try {
+      do {
+        for (PostedMessages.Wanted message : wanted) {
+          posted.post(message);
+        }
+        for (PostedMessages.Wanted message : wanted) {
+          posted.update(message);
+        }
+        // Somebody may have deleted one.
+      } while (wanted.stream().anyMatch(message -> !posted.has(message.key())));
+      close();
+      return posted.answer(Optional.empty());
+    } catch (SlackTurns.NotYet e) {
+      return posted.answer(Optional.of(e.after));
+    }
+  }
+
+  /** A message of its own for each wait and reminder: Slack tells nobody of one that is edited. */
+  private List<PostedMessages.Wanted> wanted() {
+    List<PostedMessages.Wanted> all = new ArrayList<>();
+    all.add(
+        new PostedMessages.Wanted(
+            RUN,
+            "",
+            new RunMessage(texts, texts.language(), around.pages()).of(view),
+            view.started()));
+    for (RunView.Question question : view.questions()) {
+      all.add(
+          new PostedMessages.Wanted(
+              ApprovalRequestKey.of(question).text(),
+              question.gate(),
+              new ApprovalRequestMessage(texts, around).of(view, question),
+              question.asked()));
+      if (question.reminders() > 0 || question.escalated()) {
+        all.add(
+            new PostedMessages.Wanted(
+                ReminderMessage.key(question),
+                question.gate(),
+                new ReminderMessage(texts, around).of(view, question),
+                question.asked()));
+      }
+    }
+    for (Waits.Due due : new Waits(texts, waitMessage, around).of(announcement)) {
+      all.add(
+          new PostedMessages.Wanted(
+              due.key().text(),
+              due.about().step(),
+              due.message(),
+              due.about().since().orElse(view.started())));
+    }
+    return all;
+  }
+
+  private void close() throws SlackTurns.NotYet {
+    List<ApprovalRequestKey> asked = view.questions().stream().map(ApprovalRequestKey::of).toList();
+    List<String> waits = Wait.of(view, announcement.paused()).stream().map(Wait::key).toList();
+    for (String key : posted.open()) {
+      Optional<ApprovalRequestKey> question =
+          ApprovalRequestKey.parse(key).filter(one -> !asked.contains(one));
+      if (question.isPresent()) {
+        posted.close(
+            key,
+            question.get().gate(),
+            () -> new ClosedApprovalRequest(texts).of(view, question.get(), posted.shown(key)));
+      }
+      Optional<WaitKey> wait = WaitKey.parse(key).filter(one -> !waits.contains(one.about()));
+      if (wait.isPresent()) {
+        posted.close(key, "", () -> waitMessage.over(view, wait.get()));
+      }
+    }
+  }
+}

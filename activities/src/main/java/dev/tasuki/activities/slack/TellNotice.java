@@ -1,0 +1,111 @@
+package dev.tasuki.activities.slack;
+
+import com.slack.api.model.Message;
+import dev.tasuki.activities.dispatch.EngineActivity;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.notice.Notice;
+import dev.tasuki.protocol.notice.NoticeRequest;
+import dev.tasuki.protocol.notice.NoticeTold;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.SlackMessage;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.problem.ErrorText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Posts what does not work and why, with the command that helps. May be repeated: the message is
+ * first looked for by its mark.
+ */
+public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTold> {
+  private static final int LONGEST = 800;
+  private static final int MOST_LINES = 25;
+
+  /** Slack's clock and ours. */
+  private static final Duration SKEW = Duration.ofMinutes(5);
+
+  private final SlackApi slack;
+  private final String channel;
+  private final Locale language;
+  private final Messages messages;
+
+  /**
+   * Tells a channel.
+   *
+   * @param channel id, such as {@code C0123456789}
+   * @param language of the texts: Japanese for {@code ja}, otherwise English
+   */
+  public TellNotice(SlackApi slack, String channel, Locale language) {
+    this.slack = slack;
+    this.channel = channel;
+    this.language = language;
+    this.messages = Messages.of(TellNotice.class, language);
+  }
+
+  @Override
+  public String name() {
+    return ActivityNames.NOTICE;
+  }
+
+  @Override
+  public Class<NoticeRequest> input() {
+    return NoticeRequest.class;
+  }
+
+  @Override
+  public NoticeTold run(NoticeRequest request) {
+    SlackApi.Place place = new SlackApi.Place(channel, Optional.empty(), false);
+    MessageMetadata mark =
+        new MessageMetadata(request.workflowId(), request.notice().runbook(), request.firstRunId());
+    Optional<Message> there = slack.find(place, mark::isOn, request.at().minus(SKEW));
+    return new NoticeTold(
+        there
+            .map(Message::getTs)
+            .orElseGet(() -> slack.post(place, message(request.notice()), mark)));
+  }
+
+  private SlackMessage message(Notice notice) {
+    String kind =
+        switch (notice.kind()) {
+          case ALERT -> "notice.alert";
+          case SCHEDULE -> "notice.schedule";
+          case READINESS -> "notice.readiness";
+          case FILE -> "notice.file";
+          case SWITCHES -> "notice.switches";
+        };
+    String title =
+        messages.text(
+            kind, SlackText.line(notice.alert(), 200), SlackText.line(notice.runbook(), 100));
+    if (notice.kind() == Notice.Kind.READINESS) {
+      return report(title, notice);
+    }
+    String reason =
+        notice
+            .error()
+            .map(error -> ErrorText.of(error, notice.why(), language) + " (" + error.id() + ")")
+            .orElseGet(notice::why);
+    String why = messages.text("notice.why", SlackText.line(reason, LONGEST));
+    String next = messages.text(kind + ".next", SlackText.code(notice.command(), LONGEST));
+    return SlackMessage.of(
+        title,
+        List.of(
+            Block.Section.of(title),
+            Block.Section.of(String.join("\n", why, next)),
+            Block.Context.of(messages.text("notice.once"))));
+  }
+
+  private SlackMessage report(String title, Notice notice) {
+    List<Block> blocks = new ArrayList<>(List.of(Block.Section.of(title)));
+    ShortList.of(notice.why().lines().filter(line -> !line.isBlank()).toList(), MOST_LINES)
+        .forEach(line -> blocks.add(Block.Section.of(SlackText.line(line, 500))));
+    blocks.add(
+        Block.Context.of(
+            messages.text("notice.file.next", SlackText.code(notice.command(), LONGEST))));
+    return SlackMessage.of(title, blocks);
+  }
+}

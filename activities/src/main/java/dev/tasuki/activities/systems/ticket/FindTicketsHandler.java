@@ -1,0 +1,38 @@
+package dev.tasuki.activities.systems.ticket;
+
+import dev.tasuki.activities.outbound.StepMarks;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.systems.FindTickets.FoundTicket;
+import dev.tasuki.catalogue.systems.FindTickets.Input;
+import dev.tasuki.catalogue.systems.FindTickets.Output;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds tickets. By its key, also one that was opened a moment ago. */
+public record FindTicketsHandler(Trackers trackers) implements ReadingHandler<Input, Output> {
+  @Override
+  public Output read(Input input, Attempt attempt) {
+    Tracker tracker = trackers.ofProject(input.project(), attempt);
+    List<String> labels = input.labels().stream().map(tracker::label).toList();
+    Stream<Tracker.Ticket> fitting =
+        input.key().isEmpty()
+            ? tracker.search(labels, input.closed()).stream()
+            : tracker.withKey(StepMarks.of(input.key()), attempt.call()).stream()
+                .filter(ticket -> ticket.labels().containsAll(labels));
+    List<FoundTicket> found =
+        fitting
+            .filter(ticket -> input.closed() || !ticket.closed())
+            .limit(20)
+            .map(
+                ticket ->
+                    new FoundTicket(
+                        ticket.id(),
+                        ticket.title(),
+                        ticket.status(),
+                        ticket.closed(),
+                        ticket.url()))
+            .toList();
+    return new Output(!found.isEmpty(), found);
+  }
+}

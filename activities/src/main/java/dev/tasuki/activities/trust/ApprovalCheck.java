@@ -1,0 +1,378 @@
+package dev.tasuki.activities.trust;
+
+import com.google.common.cache.CacheBuilder;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.approval.ApprovalRequest;
+import dev.tasuki.protocol.approval.DigestTree;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.GateProof;
+import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.approval.GateStep;
+import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.signed.Verdict;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Whether signed decisions of the right approvers cover exactly what a handler is about to do, by
+ * the worker's own policy. How long an approval is valid is a matter of the run; here only what is
+ * plainly old is refused.
+ */
+final class ApprovalCheck {
+  /** After this no approval counts for an attempt, whatever the run says. */
+  static final Duration OLDEST = Duration.ofDays(1);
+
+  private final Verifier verifier;
+
+  /** Decisions whose signatures fit. Whether one counts for a change is checked for each call. */
+  private final Set<Signed<DecisionRecord>> verified =
+      Collections.newSetFromMap(
+          CacheBuilder.newBuilder()
+              .maximumSize(1_000)
+              .<Signed<DecisionRecord>, Boolean>build()
+              .asMap());
+
+  private final Function<GateRequest, GatePolicy> policy;
+  private final Trust.Approvers approvers;
+  private final Optional<Instant> provenFrom;
+  private final Function<String, Optional<Target>> places;
+  private final Function<String, Optional<String>> severities;
+  private final InstantSource clock;
+
+  ApprovalCheck(
+      Verifier verifier,
+      Function<GateRequest, GatePolicy> policy,
+      Trust.Approvers approvers,
+      Optional<Instant> provenFrom,
+      Function<String, Optional<Target>> places,
+      Function<String, Optional<String>> severities,
+      InstantSource clock) {
+    this.severities = severities;
+    this.verifier = verifier;
+    this.policy = policy;
+    this.approvers = approvers;
+    this.provenFrom = provenFrom;
+    this.places = places;
+    this.clock = clock;
+  }
+
+  /**
+   * What is reversible and stands under no gate needs no approval; everything else does.
+   *
+   * @return who approved, sorted
+   * @throws RunbookException {@code APPROVAL_UNPROVEN}, {@code SIGNATURE_REFUSED}; {@code
+   *     APPROVAL_STALE} where the approvals are genuine and not enough by today's members, policy
+   *     or severity, so that the run asks again
+   */
+  List<String> check(
+      ActionCall call, String action, Risk risk, StartRecord start, ChangedBy changed) {
+    if (call.approval().isEmpty()) {
+      if (risk.atLeast(Risk.DISRUPTIVE)) {
+        throw unproven(call, "it is " + risk.word() + ", and no approval comes with it");
+      }
+      return List.of();
+    }
+    GateProof proof = call.approval().get();
+    checkQuestion(call, action, proof, start);
+    GateRequest asked = request(call, proof.question(), risk, start);
+    Optional<String> now =
+        start
+            .occasion()
+            .filter(it -> it.severity().isPresent())
+            .map(Occasion::incident)
+            .flatMap(severities);
+    try {
+      return judge(call, action, now.map(asked::at).orElse(asked), start, changed);
+    } catch (RunbookException e) {
+      if (now.isEmpty()) {
+        throw e;
+      }
+      List<String> names = atAnySeverity(call, action, asked, start, changed).orElseThrow(() -> e);
+      // Nobody can be asked anew about what takes back, and it must not stay undone for that.
+      if (proof.aside()) {
+        return names;
+      }
+      throw new RunbookException(
+          RunbookError.APPROVAL_STALE,
+          "the incident is %s now, and at that severity the approval of %s is not enough"
+              .formatted(now.get(), String.join(", ", names)),
+          e);
+    }
+  }
+
+  /** Who approved, if that is enough at some severity. */
+  private Optional<List<String>> atAnySeverity(
+      ActionCall call, String action, GateRequest asked, StartRecord start, ChangedBy changed) {
+    for (IncidentSeverity severity : IncidentSeverity.values()) {
+      try {
+        return Optional.of(judge(call, action, asked.at(severity.word()), start, changed));
+      } catch (RunbookException _) {
+        // Not at this one; the caller has the refusal of the present severity.
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<String> judge(
+      ActionCall call, String action, GateRequest request, StartRecord start, ChangedBy changed) {
+    GateProof proof = call.approval().orElseThrow();
+    GatePolicy needed = policy.apply(request);
+    if (needed.contain().filter(rule -> rule.covers(action, proof.aside())).isPresent()) {
+      return List.of();
+    }
+    List<DecisionRecord> decisions = decisions(call, proof);
+    List<Approval> signed =
+        decisions.stream().map(one -> approval(call, one, start, changed)).toList();
+    if (proof.aside()) {
+      return takingBack(call, request, needed, signed, start);
+    }
+    List<Approval> current =
+        signed.stream().flatMap(one -> current(one, call, start).stream()).toList();
+    if (!enough(needed, current)) {
+      List<String> voided =
+          signed.stream()
+              .filter(one -> counts(one, needed))
+              .filter(one -> current(one, call, start).filter(it -> counts(it, needed)).isEmpty())
+              .map(one -> one.person().name())
+              .toList();
+      throw new RunbookException(
+          RunbookError.APPROVAL_STALE,
+          voided.isEmpty()
+              ? notEnough(request, current)
+              : "the approval of %s no longer counts, since tasuki.yml no longer lets them give it"
+                  .formatted(String.join(", ", voided)));
+    }
+    checkAge(call, decisions);
+    return names(current);
+  }
+
+  private static void checkQuestion(
+      ActionCall call, String action, GateProof proof, StartRecord start) {
+    ApprovalRequest question = proof.question();
+    if (!question.definition().equals(start.definitionDigest())
+        || !question.firstRunId().equals(call.run().firstRunId())) {
+      throw unproven(call, "the approval is one of another run");
+    }
+    if (proof.aside()) {
+      checkAside(call, action, proof);
+    } else if (!covers(proof, step(call, action, proof))) {
+      throw unproven(call, "what was approved at \"" + question.gate() + "\" is something else");
+    }
+  }
+
+  private static boolean covers(GateProof proof, GateStep step) {
+    return DigestTree.rootOf(step.leaf(proof.aside()), proof.way())
+        .equals(proof.question().covered());
+  }
+
+  /** What takes back, or comes finally, was shown with its action, place and inputs, too. */
+  private static void checkAside(ActionCall call, String action, GateProof proof) {
+    boolean shown =
+        GateStep.askedAs(call.step()).stream()
+            .map(
+                path ->
+                    new GateStep(
+                        path,
+                        action,
+                        call.target(),
+                        known(call, proof),
+                        proof.deferred(),
+                        new TreeMap<>()))
+            .anyMatch(step -> covers(proof, step));
+    if (!shown) {
+      throw unproven(
+          call,
+          "what was approved at \""
+              + proof.question().gate()
+              + "\" is to be taken back, or ended, by something else");
+    }
+  }
+
+  /** The step as the handler really got it. */
+  private static GateStep step(ActionCall call, String action, GateProof proof) {
+    SortedMap<String, Object> facts =
+        proof.deferred().isEmpty() ? call.approvedFacts().orElseGet(TreeMap::new) : new TreeMap<>();
+    return new GateStep(
+        call.step(), action, call.target(), known(call, proof), proof.deferred(), facts);
+  }
+
+  private static SortedMap<String, Object> known(ActionCall call, GateProof proof) {
+    SortedMap<String, Object> known = new TreeMap<>(call.input());
+    known.keySet().removeAll(proof.deferred().keySet());
+    return known;
+  }
+
+  private List<DecisionRecord> decisions(ActionCall call, GateProof proof) {
+    String digest = proof.question().digest();
+    List<DecisionRecord> decisions = new ArrayList<>();
+    for (Signed<DecisionRecord> signed : proof.decisions()) {
+      DecisionRecord decision = verified.contains(signed) ? signed.body() : verifier.verify(signed);
+      verified.add(signed);
+      if (!decision.workflowId().equals(call.run().workflowId())
+          || !decision.firstRunId().equals(call.run().firstRunId())
+          || !decision.gate().equals(proof.question().gate())
+          || !decision.digest().equals(digest)) {
+        throw unproven(call, decision.person().name() + " decided on another approval request");
+      }
+      if (decision.verdict() != Verdict.APPROVE) {
+        throw unproven(call, decision.person().name() + " did not approve");
+      }
+      decisions.add(decision);
+    }
+    return decisions;
+  }
+
+  private void checkAge(ActionCall call, List<DecisionRecord> decisions) {
+    Instant oldest = clock.instant().minus(OLDEST);
+    if (decisions.stream().map(DecisionRecord::at).noneMatch(oldest::isBefore)) {
+      throw unproven(call, "it was approved more than a day ago; retry asks anew");
+    }
+  }
+
+  private GateRequest request(
+      ActionCall call, ApprovalRequest question, Risk risk, StartRecord start) {
+    return new GateRequest(
+        call.run().runbook(),
+        question.gate(),
+        risk,
+        judged(call, question),
+        question.approvers(),
+        start.occasion().flatMap(Occasion::severity));
+  }
+
+  /**
+   * A verified decision.
+   *
+   * @param alone whether it was given as break-glass, with a reason
+   * @param independent false for whoever asked for the run or changed an input of the step
+   */
+  private record Approval(Person person, Instant at, boolean alone, boolean independent) {}
+
+  private static Approval approval(
+      ActionCall call, DecisionRecord decision, StartRecord start, ChangedBy changed) {
+    String name = decision.person().name();
+    boolean alone = decision.breakGlass() && !decision.reason().isBlank();
+    boolean requester = name.equals(start.requester().name());
+    boolean changer = changed.people().contains(name);
+    if (requester && !alone) {
+      throw unproven(call, name + " asked for the run and cannot approve it");
+    }
+    if (changer && !alone) {
+      throw unproven(call, name + " changed an input of the step and cannot approve it");
+    }
+    return new Approval(decision.person(), decision.at(), alone, !requester && !changer);
+  }
+
+  private Optional<Approval> current(Approval signed, ActionCall call, StartRecord start) {
+    return approvers
+        .of(signed.person(), signed.at(), call.run().runbook(), start.target().environment())
+        .map(person -> new Approval(person, signed.at(), signed.alone(), signed.independent()));
+  }
+
+  /**
+   * Nobody can be asked again about an undo, and a change must not stay in place because its
+   * approver has left, so approvals count as they were signed. Where calls are proven, only a run
+   * whose gate has passed can make this one, and a rule that has become stricter does not stop it.
+   * Elsewhere whoever writes to Temporal could make it with too few approvals.
+   */
+  private List<String> takingBack(
+      ActionCall call,
+      GateRequest request,
+      GatePolicy needed,
+      List<Approval> signed,
+      StartRecord start) {
+    boolean proven = provenFrom.filter(start.at()::isAfter).isPresent();
+    if (proven ? signed.stream().noneMatch(one -> counts(one, needed)) : !enough(needed, signed)) {
+      throw unproven(call, notEnough(request, signed));
+    }
+    return names(signed);
+  }
+
+  // Whether time was up is the run's to know; who may decide then is configured here all the same.
+  private static boolean enough(GatePolicy needed, List<Approval> approvals) {
+    Map<String, Person> people = new TreeMap<>();
+    approvals.stream()
+        .filter(Approval::independent)
+        .forEach(one -> people.putIfAbsent(one.person().name(), one.person()));
+    return approvals.stream().anyMatch(one -> passesAlone(one, needed))
+        || Quorum.reached(needed.escalated(), List.copyOf(people.values()));
+  }
+
+  private static boolean counts(Approval approval, GatePolicy needed) {
+    return passesAlone(approval, needed)
+        || (approval.independent() && Quorum.mayDecide(needed.escalated(), approval.person()));
+  }
+
+  private static String notEnough(GateRequest request, List<Approval> approvals) {
+    return "by this worker's policy %s is not enough for what is %s in %s"
+        .formatted(
+            approvals.isEmpty() ? "nobody" : String.join(", ", names(approvals)),
+            request.risk().word(),
+            request.target().environment());
+  }
+
+  private static boolean passesAlone(Approval approval, GatePolicy policy) {
+    return approval.alone()
+        && policy
+            .breakGlass()
+            .filter(rule -> approval.person().groups().contains(rule.group()))
+            .isPresent();
+  }
+
+  /** The owner is that of the place the gate asks about; the environment that of the step's own. */
+  private Target judged(ActionCall call, ApprovalRequest question) {
+    Target own = own(call.target());
+    Target asked = own(question.target());
+    return new Target(
+        asked.name(),
+        asked.kind(),
+        asked.account(),
+        asked.region(),
+        own.environment(),
+        asked.owner());
+  }
+
+  /** As this worker's configuration has it, whatever the call says. */
+  private Target own(Target named) {
+    return named.isPlace()
+        ? places
+            .apply(named.name())
+            .orElseThrow(
+                () ->
+                    new RunbookException(
+                        RunbookError.TARGET_UNCONFIGURED,
+                        "no cluster or account \"%s\" is configured on this worker; nothing was done"
+                            .formatted(named.name())))
+        : Target.none();
+  }
+
+  private static List<String> names(List<Approval> approvals) {
+    return approvals.stream().map(one -> one.person().name()).distinct().sorted().toList();
+  }
+
+  private static RunbookException unproven(ActionCall call, String why) {
+    return new RunbookException(
+        RunbookError.APPROVAL_UNPROVEN, "\"%s\" did not act: %s".formatted(call.step(), why));
+  }
+}

@@ -1,0 +1,67 @@
+package dev.tasuki.activities.trust;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.systems.NamedSystem;
+import dev.tasuki.configuration.systems.SystemKind;
+import dev.tasuki.incidents.text.Bookkeeping;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.signed.StartRecord;
+import java.util.Map;
+
+/**
+ * Keeps the runs of a drill on the targets that are marked for drills. It judges each call by this
+ * worker's configuration, whatever a scenario, a runbook or a starter has said.
+ */
+final class DrillLimits {
+  private final TasukiConfiguration configuration;
+
+  DrillLimits(TasukiConfiguration configuration) {
+    this.configuration = configuration;
+  }
+
+  /**
+   * A call of a cluster or an account, also one that only reads.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}
+   */
+  void checkPlace(StartRecord signed, String place) {
+    if (isDrill(signed)) {
+      configuration.incidents().checkForDrills(place);
+    }
+  }
+
+  /**
+   * A change in a system, such as a silence or a pipeline. Telling users is part of the practice.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}; {@code TARGET_UNCONFIGURED} without a system
+   */
+  void checkSystem(StartRecord signed, String action, Target target, Map<String, Object> input) {
+    if (!isDrill(signed)
+        || (Bookkeeping.is(action) && !(Bookkeeping.changesSystem(action) && target.isPlace()))) {
+      return;
+    }
+    checkPlace(signed, target.name());
+    for (SystemKind kind : SystemKind.values()) {
+      if (action.startsWith(kind.word() + ".")) {
+        NamedSystem system =
+            configuration
+                .systems()
+                .choose(String.valueOf(input.getOrDefault("system", "")), target, kind);
+        if (system.targets().isEmpty()
+            || !system.targets().stream().allMatch(configuration.incidents()::forDrills)) {
+          throw new RunbookException(
+              RunbookError.NOT_ALLOWED,
+              "a drill changes nothing in the system \"%s\", which also serves targets that are not marked for drills; give those that are marked a system of their own in tasuki.yml"
+                  .formatted(system.name()));
+        }
+      }
+    }
+  }
+
+  private static boolean isDrill(StartRecord signed) {
+    return signed.occasion().filter(Occasion::drill).isPresent();
+  }
+}

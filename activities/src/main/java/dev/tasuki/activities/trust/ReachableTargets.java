@@ -1,0 +1,109 @@
+package dev.tasuki.activities.trust;
+
+import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.StartRecord;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The accounts and clusters that a run may call. The starter judged only the run's own target: a
+ * step or a child may go to another one only where the requester could have started the runbook,
+ * too.
+ */
+public final class ReachableTargets implements Trust.TargetRule {
+  private static final String ALERT = "alert:";
+
+  private final TasukiConfiguration configuration;
+  private final DrillLimits drills;
+
+  public ReachableTargets(TasukiConfiguration configuration) {
+    this.configuration = configuration;
+    this.drills = new DrillLimits(configuration);
+  }
+
+  /**
+   * Judges by this worker's configuration, whatever environment the call names.
+   *
+   * @param signed and {@code runbook}: of the run at the root
+   * @throws RunbookException {@code TARGET_UNCONFIGURED}, {@code TARGET_NOT_ALLOWED}, {@code
+   *     NOT_ALLOWED}
+   */
+  @Override
+  public void check(
+      StartRecord signed, String runbook, TargetKind kind, Target target, boolean changes) {
+    Function<Target, String> place =
+        kind == TargetKind.CLUSTER
+            ? one -> one.kind().equals("cluster") ? one.name() : ""
+            : Target::account;
+    String name = kind == TargetKind.CLUSTER ? target.name() : target.account();
+    if (!name.isEmpty()) {
+      drills.checkPlace(signed, name);
+    }
+    if (name.isEmpty() || name.equals(place.apply(signed.target()))) {
+      return;
+    }
+    String environment = environment(kind, name);
+    Person requester = signed.requester();
+    if (requester.name().startsWith(ALERT)) {
+      checkIntegration(requester.name().substring(ALERT.length()), name, place);
+    }
+    Allowances allowances = new Allowances(configuration.policy().may(), configuration.api());
+    allowances.checkTarget(requester, name);
+    if (!allowances.may(requester, Verb.EXECUTE, runbook, environment)) {
+      Verb reading = signed.mode() == Mode.DRY_RUN ? Verb.DRY_RUN : Verb.DIAGNOSE;
+      allowances.check(requester, changes ? Verb.EXECUTE : reading, runbook, environment);
+    }
+  }
+
+  /**
+   * Judges a change that may be made in a system, and so at no cluster or account.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}, {@code TARGET_UNCONFIGURED}
+   */
+  @Override
+  public void checkSystem(
+      StartRecord signed, String action, Target target, Map<String, Object> input) {
+    drills.checkSystem(signed, action, target, input);
+  }
+
+  private String environment(TargetKind kind, String name) {
+    boolean cluster = kind == TargetKind.CLUSTER;
+    Optional<String> known =
+        cluster
+            ? Optional.ofNullable(configuration.clusters().get(name))
+                .map(TasukiConfiguration.Cluster::environment)
+            : Optional.ofNullable(configuration.accounts().get(name))
+                .map(TasukiConfiguration.Account::environment);
+    return known.orElseThrow(
+        () ->
+            new RunbookException(
+                RunbookError.TARGET_UNCONFIGURED,
+                cluster
+                    ? "this worker's configuration has no cluster \"%s\"".formatted(name)
+                    : "this worker's configuration has no account \"%s\"".formatted(name)));
+  }
+
+  private void checkIntegration(String integration, String name, Function<Target, String> place) {
+    TargetLookup places = new TargetLookup(configuration);
+    if (Stream.ofNullable(configuration.alerts().get(integration))
+        .flatMap(known -> known.targets().stream())
+        .flatMap(target -> places.find(target).stream())
+        .noneMatch(target -> place.apply(target).equals(name))) {
+      throw new RunbookException(
+          RunbookError.TARGET_NOT_ALLOWED,
+          "integration \"%s\" may not name \"%s\"; add it to alerts.%s.targets in tasuki.yml, or fix the label"
+              .formatted(integration, name, integration));
+    }
+  }
+}

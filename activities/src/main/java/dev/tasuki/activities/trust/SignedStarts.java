@@ -1,0 +1,191 @@
+package dev.tasuki.activities.trust;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.values.json.Json;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Follows a call to the run that it comes from, and that run to the start that was signed. */
+final class SignedStarts {
+  /**
+   * How long after the starter signed a start Temporal may have begun it: the time of a lost answer
+   * and its repetitions, and no more, since a signed start that is found later starts nothing.
+   */
+  static final Duration LONGEST_START = Duration.ofMinutes(15);
+
+  /** How far the clocks of starter and Temporal may be apart. */
+  static final Duration CLOCKS = Duration.ofMinutes(1);
+
+  /** Of runs in runs; a checked library has no circles, but a history may say anything. */
+  private static final int DEEPEST = 20;
+
+  private final Verifier verifier;
+  private final RunHistories histories;
+  private final String taskQueue;
+
+  /** Neither a beginning nor the keys change. An entry goes when its beginning is forgotten. */
+  private final Cache<ExecutionStart, StartRecord> proven =
+      CacheBuilder.newBuilder().weakKeys().build();
+
+  SignedStarts(Verifier verifier, RunHistories histories, String taskQueue) {
+    this.verifier = verifier;
+    this.histories = histories;
+    this.taskQueue = taskQueue;
+  }
+
+  /**
+   * Where a call comes from.
+   *
+   * @param runbook that the run began with, by the digest that its start names
+   */
+  record Origin(StartRecord start, PinnedRunbook runbook) {}
+
+  /**
+   * The run of a call.
+   *
+   * @throws RunbookException {@code RUN_UNPROVEN}, {@code SIGNATURE_REFUSED}
+   */
+  Origin of(ActionCall call, Caller caller) {
+    ExecutionStart run = beginning(caller.workflowId(), caller.runId());
+    Origin origin = origin(run);
+    same("run", run.firstRunId(), call.run().firstRunId());
+    same("run", run.workflowId(), call.run().workflowId());
+    same("runbook", run.type(), call.run().runbook());
+    same("mode", origin.start().mode(), call.mode());
+    same("time of the start", proven(run).at(), call.lineage().since());
+    return origin;
+  }
+
+  /** The outermost run around one that {@link #of} has proven; empty if it has no parent. */
+  Optional<RunReference> root(Caller caller) {
+    Optional<RunReference> root = Optional.empty();
+    ExecutionStart run = beginning(caller.workflowId(), caller.runId());
+    while (run.parent().isPresent()) {
+      run = beginning(run.parent().get().workflowId(), run.parent().get().runId());
+      root = Optional.of(new RunReference(run.workflowId(), run.firstRunId(), run.type()));
+    }
+    return root;
+  }
+
+  /** The start that the starter signed for this run, or for the one at its root. */
+  StartRecord signed(Caller caller) {
+    return proven(beginning(caller.workflowId(), caller.runId()));
+  }
+
+  /** Proves an execution once; a refusal is not remembered. */
+  private StartRecord proven(ExecutionStart run) {
+    StartRecord start = proven.getIfPresent(run);
+    if (start == null) {
+      start = prove(run, 0);
+      proven.put(run, start);
+    }
+    return start;
+  }
+
+  /** What a run remembers counts only if the run that began remembers nothing. */
+  private ExecutionStart first(ExecutionStart run) {
+    if (!carried(run)) {
+      return run;
+    }
+    ExecutionStart first = beginning(run.workflowId(), run.firstRunId());
+    if (carried(first)) {
+      throw unproven("it began with something to remember");
+    }
+    same("start", origin(first).start(), origin(run).start());
+    same("runbook", first.type(), run.type());
+    same("parent", first.parent(), run.parent());
+    return first;
+  }
+
+  private static boolean carried(ExecutionStart run) {
+    return run.input().map(ExecutionStart.Input::carried).orElse(false);
+  }
+
+  /** The start that somebody signed: its own, or that of the run at its root. */
+  private StartRecord prove(ExecutionStart execution, int depth) {
+    ExecutionStart run = first(execution);
+    Origin origin = origin(run);
+    if (run.parent().isEmpty()) {
+      verifier.verify(run.input().orElseThrow().start());
+      fits(run, origin.start());
+      return origin.start();
+    }
+    if (depth == DEEPEST) {
+      throw unproven("it is more than " + DEEPEST + " runs inside one another");
+    }
+    ExecutionStart.Parent by = run.parent().get();
+    ExecutionStart parent = beginning(by.workflowId(), by.runId());
+    ChildOrder order =
+        histories
+            .childOrder(by.workflowId(), by.runId(), run.workflowId())
+            .orElseThrow(
+                () ->
+                    unproven(
+                        "the history of its parent \"" + by.workflowId() + "\" did not start it"));
+    same("child's type", order.type(), run.type());
+    same("child's input", order.inputDigest(), run.inputDigest());
+    Origin of = origin(parent);
+    if (!of.runbook().runbooks().containsKey(run.type())) {
+      throw unproven("its parent's definition runs no \"" + run.type() + "\"");
+    }
+    same("definition", of.runbook().child(run.type()).digest(), origin.start().definitionDigest());
+    same("requester", of.start().requester(), origin.start().requester());
+    same("bundle", of.start().bundle(), origin.start().bundle());
+    if (of.start().mode() != Mode.EXECUTE) {
+      same("mode", of.start().mode(), origin.start().mode());
+    }
+    return prove(parent, depth + 1);
+  }
+
+  /** What an execution began with, consistent in itself. */
+  private Origin origin(ExecutionStart run) {
+    ExecutionStart.Input input =
+        run.input().orElseThrow(() -> unproven("its workflow did not begin with a start"));
+    StartRecord start = input.start().body();
+    same("run", start.workflowId(), run.workflowId());
+    same("definition", start.definitionDigest(), input.digest());
+    same("runbook", input.runbook().definition().id(), run.type());
+    same("task queue", taskQueue, run.taskQueue());
+    return new Origin(start, input.runbook());
+  }
+
+  private void fits(ExecutionStart run, StartRecord start) {
+    Instant at =
+        run.runId().equals(run.firstRunId())
+            ? run.at()
+            : beginning(run.workflowId(), run.firstRunId()).at();
+    if (at.isBefore(start.at().minus(CLOCKS)) || at.isAfter(start.at().plus(LONGEST_START))) {
+      throw unproven(
+          "its start was signed at %s, and Temporal began it at %s: a start counts for %d minutes"
+              .formatted(start.at(), at, LONGEST_START.toMinutes()));
+    }
+  }
+
+  private ExecutionStart beginning(String workflowId, String runId) {
+    return histories
+        .beginning(workflowId, runId)
+        .orElseThrow(
+            () -> unproven("Temporal has no execution %s of \"%s\"".formatted(runId, workflowId)));
+  }
+
+  private static void same(String what, Object expected, Object found) {
+    if (!expected.equals(found) && !Json.write(expected).equals(Json.write(found))) {
+      throw unproven("the " + what + " is another than that of the run that was started");
+    }
+  }
+
+  static RunbookException unproven(String why) {
+    return new RunbookException(
+        RunbookError.RUN_UNPROVEN, "nothing was done for a call that is not proven: " + why);
+  }
+}

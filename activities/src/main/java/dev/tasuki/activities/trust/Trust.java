@@ -1,0 +1,132 @@
+package dev.tasuki.activities.trust;
+
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.policy.CurrentApprovers;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.trust.Proven;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What a worker believes. Everything that it is told by Temporal may have been written by somebody
+ * who holds no more than the namespace, so it asks three things: did the starter start this run, is
+ * this call one of that run, and did the right approvers approve what it is about to do.
+ */
+public final class Trust implements Credentials {
+  private final Verifier verifier;
+  private final SignedStarts lineage;
+  private final ApprovalCheck approvals;
+  private final TargetRule reachable;
+
+  /** As {@link ReachableTargets#check}. */
+  @FunctionalInterface
+  public interface TargetRule {
+    void check(StartRecord signed, String runbook, TargetKind kind, Target target, boolean changes);
+
+    /** As {@link ReachableTargets#checkSystem}; a rule that knows no drills has nothing to say. */
+    default void checkSystem(
+        StartRecord signed, String action, Target target, Map<String, Object> input) {}
+  }
+
+  /** As {@link CurrentApprovers#of}. */
+  @FunctionalInterface
+  public interface Approvers {
+    Optional<Person> of(Person signed, Instant at, String runbook, String environment);
+  }
+
+  /**
+   * A worker's trust.
+   *
+   * @param policy the worker's own: who may pass a gate
+   * @param approvers the worker's own: whose approvals still count
+   * @param provenFrom runs that start after this time make only calls that a history key proves
+   * @param places the worker's own: the configured cluster or account of a name
+   * @param severities the present one of an incident, by its id; empty where it does not matter
+   * @param taskQueue that runs of ours are on
+   */
+  public Trust(
+      Verifier verifier,
+      RunHistories histories,
+      Function<GateRequest, GatePolicy> policy,
+      Approvers approvers,
+      Optional<Instant> provenFrom,
+      Function<String, Optional<Target>> places,
+      Function<String, Optional<String>> severities,
+      TargetRule reachable,
+      String taskQueue,
+      InstantSource clock) {
+    this.verifier = verifier;
+    this.reachable = reachable;
+    this.lineage = new SignedStarts(verifier, histories, taskQueue);
+    this.approvals =
+        new ApprovalCheck(verifier, policy, approvers, provenFrom, places, severities, clock);
+  }
+
+  @Override
+  public Proven checkRun(ActionCall call, Caller caller) {
+    StartRecord start = lineage.of(call, caller).start();
+    return new Proven(
+        false,
+        start.requester().name(),
+        List.of(),
+        lineage.root(caller),
+        start.alert(),
+        start.occasion());
+  }
+
+  @Override
+  public Proven checkChange(ActionCall call, ContractFacts facts, Caller caller) {
+    SignedStarts.Origin origin = lineage.of(call, caller);
+    if (call.mode() != Mode.EXECUTE) {
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED,
+          "%s did not act: a run in mode %s changes nothing"
+              .formatted(facts.action(), call.mode().word()));
+    }
+    reachable.checkSystem(lineage.signed(caller), facts.action(), call.target(), call.input());
+    ChangedBy changed = ChangedBy.of(call, verifier);
+    WrittenStep written = WrittenStep.of(origin.runbook(), call, facts.action(), changed);
+    Risk risk = stricter(facts.risk(), stricter(written.risk(), call.risk()));
+    List<String> approvers = approvals.check(call, facts.action(), risk, origin.start(), changed);
+    return new Proven(
+        written.aside(),
+        origin.start().requester().name(),
+        approvers,
+        lineage.root(caller),
+        origin.start().alert(),
+        origin.start().occasion());
+  }
+
+  @Override
+  public void checkTarget(ActionCall call, TargetKind kind, boolean changes, Caller caller) {
+    reachable.check(
+        lineage.signed(caller),
+        lineage.root(caller).orElse(call.run()).runbook(),
+        kind,
+        call.target(),
+        changes);
+  }
+
+  private static Optional<Risk> stricter(Optional<Risk> one, Optional<Risk> other) {
+    return one.filter(risk -> other.isEmpty() || risk.atLeast(other.get())).or(() -> other);
+  }
+
+  private static Risk stricter(Risk known, Optional<Risk> raised) {
+    return raised.filter(risk -> risk.atLeast(known)).orElse(known);
+  }
+}

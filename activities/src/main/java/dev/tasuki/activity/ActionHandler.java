@@ -1,0 +1,48 @@
+package dev.tasuki.activity;
+
+import dev.tasuki.attempt.Look;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.ActionContract;
+
+/**
+ * Does one action.
+ *
+ * <p>A handler is stateless and thread-safe. It throws the exceptions of its system's client, or a
+ * {@link dev.tasuki.problem.RunbookException}; the {@code FailureMapper} alone makes failures of
+ * them.
+ *
+ * @param <I> the contract's input record
+ * @param <O> the contract's output
+ */
+public sealed interface ActionHandler<I extends Record, O> extends Hand<I, O>
+    permits ReadingHandler, PreparingHandler {
+  /** The contract of the catalogue that has the input and the output of this handler. */
+  @SuppressWarnings("unchecked") // It is found by these two types.
+  @Override
+  default ActionContract<I, O> contract() {
+    return (ActionContract<I, O>) HandlerContracts.of(getClass());
+  }
+
+  /**
+   * Acts. One that changes something calls {@link Attempt#fence} directly before each change
+   * request.
+   */
+  @Override
+  Outcome<O> act(I input, Attempt attempt);
+
+  /**
+   * Sees what acting would do; changes nothing. Its facts are those that {@link
+   * ActionContract#approvalFacts} names.
+   */
+  @Override
+  Look look(I input, Attempt attempt);
+
+  /**
+   * Finds out whether a lost attempt had its effect; only called for {@code repeat: probe}, after
+   * settling.
+   */
+  @Override
+  default ProbeAnswer probe(I input, Attempt lost) {
+    return new ProbeAnswer.CannotTell(contract().name() + " has no probe");
+  }
+}

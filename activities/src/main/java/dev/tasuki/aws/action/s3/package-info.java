@@ -1,5 +1,0 @@
-/** Hands that recover versions of S3 objects, and take that back. Begin at {@link RecoveryPlan}. */
-@NullMarked
-package dev.tasuki.aws.action.s3;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * How hands reach the systems of {@code tasuki.yml}, and which addresses they never reach. Enter by
- * {@link dev.tasuki.outbound.Systems}. Nothing here knows a particular system.
- */
-@NullMarked
-package dev.tasuki.outbound;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.activities.aws.generic;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.activities.aws.sdk;
+
+import org.jspecify.annotations.NullMarked;

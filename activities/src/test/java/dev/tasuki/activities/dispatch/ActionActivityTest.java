@@ -1,0 +1,258 @@
+package dev.tasuki.activities.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.kubernetes.node.CordonNode;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.Announced;
+import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.protocol.journal.Journal;
+import io.temporal.api.common.v1.Payload;
+import io.temporal.payload.codec.PayloadCodec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class ActionActivityTest {
+  /** Sends no answer of an action if a test says so. */
+  private static final class Sending implements PayloadCodec {
+    private volatile boolean refusing;
+
+    @Override
+    public List<Payload> encode(List<Payload> payloads) {
+      if (refusing && payloads.getFirst().getData().toStringUtf8().contains("\"output\"")) {
+        throw new RunbookException(RunbookError.VALUE_TOO_LARGE, "set by the test");
+      }
+      return payloads;
+    }
+
+    @Override
+    public List<Payload> decode(List<Payload> payloads) {
+      return payloads;
+    }
+  }
+
+  private record Echo() implements EngineActivity<RunReference, Announced> {
+    @Override
+    public String name() {
+      return "tasuki.echo";
+    }
+
+    @Override
+    public Class<RunReference> input() {
+      return RunReference.class;
+    }
+
+    @Override
+    public Announced run(RunReference input) {
+      SortedMap<String, String> messages = new TreeMap<>();
+      messages.put("run", input.workflowId());
+      return new Announced(messages);
+    }
+  }
+
+  private final Sending sending = new Sending();
+  private final RecordingHandler handler = new RecordingHandler();
+  private final RecordingCredentials credentials = new RecordingCredentials();
+
+  @AutoClose
+  private final ThroughTemporal temporal =
+      new ThroughTemporal(
+          new ActionActivity(
+              new HandlerList(List.of(handler), Set.of("slack.post")),
+              List.of(new Echo()),
+              credentials,
+              _ -> {},
+              List.of(),
+              Optional.empty(),
+              Optional.empty(),
+              Journal.NONE),
+          sending);
+
+  private void refused(ActionCall call, RunbookError error) {
+    assertThat(temporal.failureOf("kubernetes.cordon", call).code()).isEqualTo(error.id());
+    assertThat(handler.acted).isZero();
+  }
+
+  @Test
+  void anActionIsDoneByItsHandler() {
+    ActionAnswer answer =
+        temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class);
+
+    assertThat(answer.changed()).isTrue();
+    assertThat(answer.output()).containsEntry("cordonedBy", "n1");
+  }
+
+  @Test
+  void theAnswerListsWhatTheTargetsAuditLogHas() {
+    handler.requests = 2;
+
+    ActionAnswer answer =
+        temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class);
+
+    assertThat(answer.auditIds()).hasSize(2).isEqualTo(handler.sent);
+  }
+
+  @Test
+  void aFailureListsWhatTheTargetsAuditLogHas() {
+    handler.failing = true;
+
+    assertThat(temporal.failureOf("kubernetes.cordon", Calls.of("node", "n1")).auditIds())
+        .hasSize(1)
+        .isEqualTo(handler.sent);
+  }
+
+  @Test
+  void looksAndProbesGoToTheSameHandler() {
+    handler.assertLooksAndProbes(temporal);
+  }
+
+  @Test
+  void whatIsNotBelievedReachesNoHandler() {
+    credentials.refusing = true;
+    refused(Calls.of("node", "n1"), RunbookError.RUN_UNPROVEN);
+    assertThat(
+            temporal
+                .failureOf(ActivityNames.lookOf("kubernetes.cordon"), Calls.of("node", "n1"))
+                .code())
+        .isEqualTo(RunbookError.RUN_UNPROVEN.id());
+    assertThat(credentials.asked).containsExactly("change by kubernetes.cordon", "run step");
+  }
+
+  @Test
+  void theEnginesOwnActivitiesAreFoundByName() {
+    Announced announced =
+        temporal.call("tasuki.echo", new RunReference("w", "r", "node-replace"), Announced.class);
+
+    assertThat(announced.messages()).containsEntry("run", "w");
+  }
+
+  @Test
+  void anUnknownActionSaysWhatToDo() {
+    assertThat(temporal.failureOf("kubernetes.fly", Calls.of("node", "n1")).message())
+        .contains("no action handler for \"kubernetes.fly\"");
+  }
+
+  @Test
+  void anActionThatHasOnlyAContractSaysThatThisVersionHasNoHandler() {
+    String action = "alert.state";
+    FailureDetails failure = temporal.failureOf(action, Calls.of("op", "undo"));
+    assertThat(failure.code()).isEqualTo(RunbookError.ACTION_WITHOUT_HAND.id());
+    assertThat(failure.message())
+        .startsWith(
+            "this version of Tasuki has no action handler for \"%s\", only its contract; nothing was done"
+                .formatted(action));
+  }
+
+  @Test
+  void anActionWhoseSystemIsNotConfiguredSaysSo() {
+    assertThat(temporal.failureOf("slack.post", Calls.of("text", "x")).code())
+        .isEqualTo(RunbookError.TARGET_UNCONFIGURED.id());
+  }
+
+  @Test
+  void aWrongInputIsRefusedBeforeTheHandlerSeesIt() {
+    refused(Calls.of("nod", "n1"), RunbookError.INPUT_INVALID);
+  }
+
+  @Test
+  void aDiagnosingRunChangesNothing() {
+    refused(Calls.diagnosing(Calls.of("node", "n1")), RunbookError.NOT_ALLOWED);
+  }
+
+  @Test
+  void anApprovalOfAnotherNodeIsRefused() {
+    SortedMap<String, Object> facts = new TreeMap<>();
+    facts.put(CordonNode.NODE_UID, "u");
+    ActionCall approved = Calls.approved(Calls.of("node", "n1"), facts);
+    handler.uid = "another";
+
+    refused(approved, RunbookError.APPROVAL_STALE);
+    handler.uid = "u";
+    assertThat(temporal.call("kubernetes.cordon", approved, ActionAnswer.class).changed()).isTrue();
+  }
+
+  @Test
+  void whatALostAttemptHasChangedIsForTheHandlerToTellApart() {
+    SortedMap<String, Object> facts = new TreeMap<>();
+    facts.put(CordonNode.NODE_UID, "u");
+    ActionCall approved = Calls.approved(Calls.of("node", "n1"), facts);
+    handler.uid = "as the lost attempt has left it";
+
+    assertThat(
+            temporal
+                .call("kubernetes.cordon", Calls.repeated(approved), ActionAnswer.class)
+                .changed())
+        .isTrue();
+  }
+
+  @Test
+  void aRunThatWasResetChangesNothingAndSaysWhichResetItWas() {
+    ActionCall before =
+        Calls.from(
+            Calls.of("node", "n1"),
+            new Lineage(Optional.of("an-earlier-run"), Instant.EPOCH),
+            List.of());
+
+    refused(before, RunbookError.RUN_RESET);
+    assertThat(temporal.failureOf("kubernetes.cordon", before).reset().orElseThrow())
+        .startsWith("reset, now ");
+  }
+
+  @Test
+  void aRunThatWasResetLooksAndProbesAsEver() {
+    ActionCall before =
+        Calls.from(
+            Calls.of("node", "n1"),
+            new Lineage(Optional.of("an-earlier-run"), Instant.EPOCH),
+            List.of());
+
+    assertThat(
+            temporal.call(ActivityNames.lookOf("kubernetes.cordon"), before, Look.class).effects())
+        .containsExactly("looks at n1");
+    assertThat(temporal.call(ActivityNames.probeOf("kubernetes.cordon"), before, ProbeAnswer.class))
+        .isEqualTo(new ProbeAnswer.DidNotHappen("nothing at n1"));
+  }
+
+  @Test
+  void aFailureAfterTheFenceWithoutAnAnswerIsAnUnknownOutcome() {
+    handler.failing = true;
+    handler.failure = new UncheckedIOException(new IOException("reset"));
+
+    FailureDetails told = temporal.failureOf("kubernetes.cordon", Calls.of("node", "n1"));
+    assertThat(told.code()).isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
+    assertThat(told.noted()).as("for the next attempt").containsEntry("node", "n1");
+  }
+
+  @Test
+  void whatIsNotedBeforeAnythingIsSentIsOfNoUseToTheNextAttempt() {
+    handler.failing = true;
+    handler.requests = 0;
+
+    assertThat(temporal.failureOf("kubernetes.cordon", Calls.of("node", "n1")).noted()).isEmpty();
+  }
+
+  @Test
+  void aChangeWhoseAnswerCannotBeSentIsAnUnknownOutcome() {
+    sending.refusing = true;
+
+    assertThat(temporal.failureOf("kubernetes.cordon", Calls.of("node", "n1")).code())
+        .isEqualTo(RunbookError.OUTCOME_UNKNOWN.id());
+    assertThat(handler.acted).isEqualTo(1);
+  }
+}

@@ -1,0 +1,97 @@
+package dev.tasuki.activities.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.tasuki.activity.SwitchedOff;
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.pause.Standstill;
+import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Handlers that are paused or frozen, by a switch that is thrown before, between or after requests.
+ */
+class SwitchedHandlersTest {
+  private final RecordingHandler handler = new RecordingHandler();
+  private final RecordingCredentials credentials = new RecordingCredentials();
+  private Switches switches = _ -> {};
+
+  @AutoClose
+  private final ThroughTemporal temporal =
+      new ThroughTemporal(
+          new ActionActivity(
+              new HandlerList(List.of(handler), Set.of()),
+              List.of(),
+              credentials,
+              change -> switches.check(change),
+              List.of(),
+              Optional.empty(),
+              Optional.empty(),
+              Journal.NONE));
+
+  private Standstill stoppedAt(int check) {
+    AtomicInteger checks = new AtomicInteger();
+    switches =
+        _ -> {
+          if (checks.incrementAndGet() == check) {
+            throw SwitchedOff.paused(7, Text.unkeyed("set by the test"));
+          }
+        };
+    FailureDetails failure =
+        ThroughTemporal.failureOf(
+            catchThrowable(
+                () ->
+                    temporal.call(
+                        "kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class)));
+    assertThat(failure.code()).isEqualTo(RunbookError.PAUSED.id());
+    return failure.standstill().orElseThrow();
+  }
+
+  @Test
+  void whatIsPausedIsNotTouched() {
+    assertThat(stoppedAt(1)).isEqualTo(new Standstill(7, false));
+    assertThat(handler.acted).isZero();
+  }
+
+  @Test
+  void aPauseBetweenTheCheckAndTheFirstRequestStopsItToo() {
+    assertThat(stoppedAt(2).midway()).isFalse();
+    assertThat(handler.acted).isZero();
+  }
+
+  @Test
+  void aPauseStopsWhatMayBeRepeatedBetweenTwoOfItsRequests() {
+    handler.requests = 3;
+    assertThat(stoppedAt(3)).isEqualTo(new Standstill(7, true));
+    assertThat(handler.acted).isEqualTo(1);
+  }
+
+  @Test
+  void whatUndoesIsNoMatterForAFreeze() {
+    List<Boolean> frozen = new ArrayList<>();
+    switches = change -> frozen.add(change.freezes());
+    temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class);
+    credentials.aside = true;
+    temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class);
+    assertThat(frozen).containsExactly(true, true, false, false);
+  }
+
+  @Test
+  void looksAndProbesGoOnWhereEverythingIsPaused() {
+    switches =
+        _ -> {
+          throw SwitchedOff.paused(1, Text.unkeyed("set by the test"));
+        };
+    handler.assertLooksAndProbes(temporal);
+  }
+}

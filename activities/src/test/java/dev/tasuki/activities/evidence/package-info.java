@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.activities.evidence;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.aws.generic;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.aws.sdk;
-
-import org.jspecify.annotations.NullMarked;

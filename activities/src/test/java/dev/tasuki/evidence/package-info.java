@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.evidence;
-
-import org.jspecify.annotations.NullMarked;

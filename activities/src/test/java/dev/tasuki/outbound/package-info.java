@@ -1,8 +1,0 @@
-/**
- * Tests of the client and the guard, against servers of their own. Enter by {@code
- * SystemClientTest}.
- */
-@NullMarked
-package dev.tasuki.outbound;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Probes against servers on this machine. Databases are tried in the sandbox's tests. */
-@NullMarked
-package dev.tasuki.probe;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,47 @@
+package dev.tasuki.cli.admin;
+
+import dev.tasuki.cli.ChildJvm;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.configuration.installation.Program;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** One of the applications, in this terminal. */
+public abstract class ApplicationCommand extends TerminalCommand {
+  private static final int INTERRUPTED = 130;
+  private static final int TERMINATED = 143;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "Path to tasuki.yml. Default: TASUKI_CONFIG.")
+  @Nullable Path config;
+
+  abstract Program program();
+
+  @Override
+  public ExitCode execute() {
+    String file =
+        config != null
+            ? config.toString()
+            : terminal()
+                .variable("TASUKI_CONFIG")
+                .orElseThrow(() -> wrongUsage("config.missing", program().module()));
+    ChildJvm room = new ChildJvm(terminal(), messages());
+    return exit(room.await(room.serve(program(), List.of("--config", file), new TreeMap<>())));
+  }
+
+  /** Who ends it by a signal got what was wanted. */
+  public static ExitCode exit(int code) {
+    return switch (code) {
+      case 0, INTERRUPTED, TERMINATED -> ExitCode.DONE;
+      case 2 -> ExitCode.WRONG_USAGE;
+      case 3 -> ExitCode.CANNOT_REACH;
+      default -> ExitCode.NO;
+    };
+  }
+}

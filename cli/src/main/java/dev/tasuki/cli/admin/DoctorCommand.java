@@ -1,0 +1,128 @@
+package dev.tasuki.cli.admin;
+
+import dev.tasuki.cli.ChildJvm;
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ConfiguredCommand;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.Program;
+import dev.tasuki.protocol.doctor.CheckupReport;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.Diagnosis.Condition;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "doctor",
+    description = {
+      "Checks an installation and says how to fix each problem.",
+      "It checks everything that tasuki.yml names, and changes no target."
+    })
+public final class DoctorCommand extends ConfiguredCommand {
+  private static final String HEAP = "256m";
+
+  @Option(
+      names = "--only",
+      paramLabel = "worker|starter",
+      description = "Checks only this program, if the other one runs on a different host.")
+  Optional<Side> only = Optional.empty();
+
+  @Option(names = "--json", description = "Prints JSON.")
+  boolean json;
+
+  /** In small letters, as it is typed. */
+  enum Side {
+    worker(Program.WORKER_DOCTOR),
+    starter(Program.STARTER_DOCTOR);
+
+    private final Program program;
+
+    Side(Program program) {
+      this.program = program;
+    }
+  }
+
+  /** For programs. */
+  private record Answer(boolean well, List<Diagnosis> checks) {}
+
+  @Override
+  public ExitCode execute() throws IOException {
+    Path file = file();
+    TasukiConfiguration _ = terminal().configuration(file);
+    List<Diagnosis> found = new ArrayList<>();
+    for (List<Diagnosis> ofOne : look(file).values()) {
+      // Both look at some parts, with the same words.
+      List<Diagnosis> before = List.copyOf(found);
+      ofOne.stream()
+          .filter(one -> before.stream().noneMatch(other -> same(one, other)))
+          .forEach(found::add);
+    }
+    boolean well = found.stream().noneMatch(Diagnosis::wrong);
+    terminal()
+        .print(
+            json
+                ? Json.write(new Answer(well, found)) + "\n"
+                : new DoctorText(messages()).write(file, found));
+    return well ? ExitCode.DONE : ExitCode.NO;
+  }
+
+  private static boolean same(Diagnosis one, Diagnosis other) {
+    return one.part().equals(other.part()) && one.condition() == other.condition();
+  }
+
+  private Map<Side, List<Diagnosis>> look(Path file) throws IOException {
+    ChildJvm rooms = new ChildJvm(terminal(), messages());
+    Path folder = Files.createTempDirectory("tasuki-doctor");
+    Map<Side, Process> processes = new EnumMap<>(Side.class);
+    Map<Side, List<Diagnosis>> found = new EnumMap<>(Side.class);
+    try {
+      for (Side side : Side.values()) {
+        if (only.isEmpty() || only.get() == side) {
+          processes.put(
+              side,
+              rooms.work(
+                  side.program,
+                  HEAP,
+                  List.of(file.toString(), folder.resolve(side.name()).toString())));
+        } else {
+          found.put(
+              side, List.of(Diagnosis.leftOut(side.name(), text("doctor.only", side.name()))));
+        }
+      }
+      processes.forEach(
+          (side, process) ->
+              found.put(side, report(side, rooms.await(process), folder.resolve(side.name()))));
+    } finally {
+      for (Side side : Side.values()) {
+        Files.deleteIfExists(folder.resolve(side.name()));
+      }
+      Files.delete(folder);
+    }
+    return found;
+  }
+
+  private List<Diagnosis> report(Side side, int code, Path report) {
+    try {
+      if (code == 0) {
+        return CheckupReport.read(report).diagnoses();
+      }
+    } catch (IOException e) {
+      throw new CliException(ExitCode.CANNOT_REACH, text("doctor.unread", report), e);
+    }
+    return List.of(
+        new Diagnosis(
+            side.name(),
+            Condition.BROKEN,
+            text("doctor.ended", side.name(), code),
+            Optional.empty()));
+  }
+}

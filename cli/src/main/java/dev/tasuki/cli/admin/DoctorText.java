@@ -1,0 +1,58 @@
+package dev.tasuki.cli.admin;
+
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.Diagnosis.Condition;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.message.Messages;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** What the doctor found, for users: what is wrong stands last, above the prompt. */
+final class DoctorText {
+  /** Who can read what a service may not. */
+  static final String ROOT = "root";
+
+  private final Messages texts;
+
+  DoctorText(Messages texts) {
+    this.texts = texts;
+  }
+
+  String write(Path file, List<Diagnosis> found) {
+    StringBuilder text = new StringBuilder(texts.text("doctor.head", file)).append('\n');
+    if (ROOT.equals(System.getProperty("user.name"))) {
+      text.append(texts.text("doctor.root")).append('\n');
+    }
+    for (Condition condition : Condition.values()) {
+      List<Diagnosis> these = found.stream().filter(one -> one.condition() == condition).toList();
+      if (!these.isEmpty()) {
+        text.append('\n').append(texts.text("doctor." + word(condition))).append('\n');
+        these.forEach(one -> append(text, one));
+      }
+    }
+    return text.append('\n').append(verdict(found)).append('\n').toString();
+  }
+
+  private String verdict(List<Diagnosis> found) {
+    long wrong = found.stream().filter(Diagnosis::wrong).count();
+    long unanswered = found.stream().filter(Diagnosis::unanswered).count();
+    return wrong == 0 && unanswered > 0
+        ? texts.text("doctor.unanswered", unanswered)
+        : texts.text("doctor.sum", wrong);
+  }
+
+  private static String word(Condition condition) {
+    return condition.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static void append(StringBuilder text, Diagnosis one) {
+    text.append("  ")
+        .append(one.part())
+        .append(": ")
+        .append(TerminalText.line(one.text()))
+        .append('\n');
+    one.mend()
+        .ifPresent(mend -> text.append("    -> ").append(TerminalText.line(mend)).append('\n'));
+  }
+}

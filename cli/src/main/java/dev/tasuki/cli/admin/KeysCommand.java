@@ -1,0 +1,138 @@
+package dev.tasuki.cli.admin;
+
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.CommandGroup;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.SecretFile;
+import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.runs.signature.HistoryKey;
+import dev.tasuki.runs.signature.SigningKeys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "keys",
+    description = "Creates signing and encryption keys.",
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = KeysCommand.New.class)
+public final class KeysCommand extends CommandGroup {
+
+  @Command(
+      name = "new",
+      description =
+          "Writes a private key that only its owner can read, and prints the lines for tasuki.yml.")
+  static final class New extends TerminalCommand {
+    @Option(
+        names = "--id",
+        paramLabel = "ID",
+        description = "The key's id. Default: starter- or reviewer-, then today's date.")
+    Optional<String> id = Optional.empty();
+
+    @Option(
+        names = "--file",
+        paramLabel = "FILE",
+        description = "Where to write the private key. Default: ID.key.")
+    Optional<Path> file = Optional.empty();
+
+    @Option(
+        names = "--reviewing",
+        description = "Creates a reviewer's key, which signs runbook bundles (tasuki bundle).")
+    boolean reviewing;
+
+    @Option(
+        names = "--history",
+        description =
+            "Creates the key with which starters and workers authenticate and encrypt Temporal's data.")
+    boolean history;
+
+    @Option(
+        names = "--journal",
+        description = "Creates the key with which starters and workers sign the journal.")
+    boolean journal;
+
+    @Override
+    public ExitCode execute() throws IOException {
+      if (Stream.of(history, reviewing, journal).filter(given -> given).count() > 1) {
+        throw wrongUsage("keys.one-kind");
+      }
+      String name =
+          id.orElseGet(
+              () ->
+                  kind() + "-" + LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC));
+      if (!name.matches("[a-z0-9][a-z0-9._-]{0,62}")) {
+        throw wrongUsage("keys.id", name);
+      }
+      Path target = file.orElseGet(() -> Path.of(name + ".key")).toAbsolutePath().normalize();
+      if (Files.exists(target)) {
+        throw new CliException(ExitCode.NO, text("new.exists", target));
+      }
+      if (history) {
+        SecretFile.write(target, HistoryKey.newText());
+        terminal().print(text("keys.history", target) + "\n\nkeys:\n" + historyLines(name, target));
+        return ExitCode.DONE;
+      }
+      SigningKeys keys = SigningKeys.make(name);
+      SecretFile.write(target, keys.privateText());
+      if (journal) {
+        terminal()
+            .print(
+                text("keys.journal", target)
+                    + "\n\n"
+                    + starterLines(name, target, keys.publicText())
+                        .replaceFirst("keys:", "journal:"));
+        return ExitCode.DONE;
+      }
+      terminal().print(text(reviewing ? "keys.reviewing" : "keys.done", target) + "\n\n");
+      terminal().print(lines(name, target, keys.publicText()));
+      return ExitCode.DONE;
+    }
+
+    private String kind() {
+      if (journal) {
+        return "journal";
+      }
+      return history ? "history" : reviewing ? "reviewer" : "starter";
+    }
+
+    private String lines(String name, Path target, String publicText) {
+      return reviewing
+          ? """
+            keys:
+              reviewing:
+                - { id: %s, public: "%s" }
+            """
+              .formatted(name, publicText)
+          : starterLines(name, target, publicText);
+    }
+  }
+
+  /** What a starter's new key is to tasuki.yml. */
+  static String starterLines(String name, Path target, String publicText) {
+    return """
+        keys:
+          signing: { id: %s, key: "file:%s" }
+          verifying:
+            - { id: %s, public: "%s" }
+        """
+        .formatted(name, target, name, publicText);
+  }
+
+  /** What a new history key is to tasuki.yml, below {@code keys}. */
+  static String historyLines(String name, Path target) {
+    return """
+        history:
+          current: %1$s
+          known:
+            - { id: %1$s, key: "file:%2$s" }
+        """
+        .formatted(name, target)
+        .indent(2);
+  }
+}

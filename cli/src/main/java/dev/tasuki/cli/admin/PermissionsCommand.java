@@ -1,0 +1,179 @@
+package dev.tasuki.cli.admin;
+
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.Permission;
+import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.Output;
+import dev.tasuki.cli.author.LibraryCommand;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.iam.LeastRights;
+import dev.tasuki.runbook.iam.RoleTemplates;
+import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.yaml.YamlWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "permissions", description = "Prints the least privileges that runbooks need.")
+public final class PermissionsCommand extends LibraryCommand {
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "RUNBOOK",
+      description = "Ids of runbooks. Default: all.")
+  List<String> runbooks = new ArrayList<>();
+
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      description =
+          "list: plain text (default). rbac: the ClusterRoles NAME-read and NAME-change, for"
+              + " kubectl apply. iam: policies by account and identity. cloudformation, terraform:"
+              + " the roles of one account.")
+  Format format = Format.list;
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "Prefix of the ClusterRole names. Default: tasuki.")
+  String name = "tasuki";
+
+  @Option(
+      names = "--account",
+      paramLabel = "NAME",
+      description = "Only this account of tasuki.yml.")
+  Optional<String> account = Optional.empty();
+
+  /** In small letters, as it is typed. */
+  enum Format {
+    list,
+    rbac,
+    iam,
+    cloudformation,
+    terraform
+  }
+
+  @Override
+  public ExitCode execute() {
+
+    terminal()
+        .print(
+            switch (format) {
+              case list -> list(calls());
+              case rbac -> rbac(ClusterRoles.of(calls()));
+              case iam -> iam();
+              case cloudformation -> RoleTemplates.indented(roles().cloudFormation()) + "\n";
+              case terraform -> roles().terraform();
+            });
+    return ExitCode.DONE;
+  }
+
+  private Collection<CheckedRunbook> wanted() {
+    Library library = library();
+    return runbooks.isEmpty()
+        ? library.runbooks().values()
+        : runbooks.stream().map(id -> known(library, id)).toList();
+  }
+
+  private List<ContractFacts> calls() {
+    return wanted().stream().flatMap(runbook -> runbook.calls().stream()).toList();
+  }
+
+  private List<LeastRights> rights(boolean onlyOne) {
+    TasukiConfiguration configured =
+        configuration()
+            .filter(file -> !file.accounts().isEmpty())
+            .orElseThrow(() -> wrongUsage("permissions.accounts"));
+    List<Account> meant =
+        configured.accounts().values().stream()
+            .filter(one -> account.map(one.name()::equals).orElse(true))
+            .toList();
+    if (meant.isEmpty() || (onlyOne && meant.size() > 1)) {
+      throw wrongUsage("permissions.account", String.join(", ", configured.accounts().keySet()));
+    }
+    List<PinnedRunbook> pinned = wanted().stream().map(CheckedRunbook::pin).toList();
+    return meant.stream().map(one -> new LeastRights(configured, one, pinned)).toList();
+  }
+
+  private String iam() {
+    Map<String, Object> accounts = new TreeMap<>();
+    for (LeastRights rights : rights(false)) {
+      accounts.put(
+          rights.account().name(),
+          Map.of(
+              "read",
+              rights.read().policies(),
+              "change",
+              rights.change().policies(),
+              "worker",
+              rights.worker().policies()));
+    }
+    return RoleTemplates.indented(accounts) + "\n";
+  }
+
+  private RoleTemplates roles() {
+    LeastRights rights = rights(true).getFirst();
+    if (rights.account().read().isEmpty() && rights.account().change().isEmpty()) {
+      throw wrongUsage("permissions.roles", rights.account().name());
+    }
+    return new RoleTemplates(rights);
+  }
+
+  private String list(List<ContractFacts> calls) {
+    List<String> needs =
+        List.copyOf(
+            new TreeSet<>(
+                calls.stream()
+                    .flatMap(call -> call.permissions().stream())
+                    .map(PermissionsCommand::written)
+                    .toList()));
+    if (output == Output.json) {
+      return Json.write(needs) + "\n";
+    }
+    List<String> said =
+        needs.stream().map(need -> Sentences.in(need, terminal().language())).toList();
+    return needs.isEmpty() ? text("permissions.none") + "\n" : String.join("\n", said) + "\n";
+  }
+
+  private String rbac(ClusterRoles roles) {
+    List<Map<String, Object>> manifests =
+        Stream.of(
+                ClusterRoles.manifest(name + "-read", roles.read()),
+                ClusterRoles.manifest(name + "-change", roles.change()))
+            .toList();
+    if (output == Output.json) {
+      return Json.write(Map.of("apiVersion", "v1", "kind", "List", "items", manifests)) + "\n";
+    }
+    StringBuilder documents = new StringBuilder();
+    manifests.forEach(manifest -> documents.append(YamlWriter.write(manifest)));
+    return documents.toString();
+  }
+
+  /** For users. */
+  public static String written(Permission permission) {
+    return switch (permission) {
+      case Permission.Rbac rbac ->
+          "kubernetes: %s %s%s"
+              .formatted(
+                  String.join(",", rbac.verbs()),
+                  rbac.resource(),
+                  rbac.group().isEmpty() ? "" : "." + rbac.group());
+      case Permission.Iam iam -> "aws: " + iam.action();
+      case Permission.SlackScope slack -> "slack: " + slack.scope();
+      case Permission.Integration integration -> integration.what();
+    };
+  }
+}

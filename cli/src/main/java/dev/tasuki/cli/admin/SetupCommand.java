@@ -1,0 +1,129 @@
+package dev.tasuki.cli.admin;
+
+import dev.tasuki.cli.ConfiguredCommand;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.SecretFile;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.installation.Program;
+import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.protocol.doctor.OperatorLines;
+import dev.tasuki.runs.signature.HistoryKey;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.view.RunAttribute;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "setup",
+    description = {
+      "Creates Temporal search attributes, a signing key and folders.",
+      "It adds what tasuki.yml needs, and changes nothing that exists."
+    })
+public final class SetupCommand extends ConfiguredCommand {
+  private static final String HEAP = "96m";
+
+  @Option(
+      names = "--print",
+      description = "Only prints the commands that prepare Temporal, for its administrator.")
+  boolean print;
+
+  /** For their owner's sake. */
+  private final List<String> created = new ArrayList<>();
+
+  @Override
+  public ExitCode execute() throws IOException {
+    Path file = file();
+    TasukiConfiguration configuration = terminal().configuration(file);
+    if (print) {
+      terminal().print(lines(new OperatorLines(configuration.temporal())));
+      return ExitCode.DONE;
+    }
+    key(file, configuration.keys());
+    for (Path folder : configuration.runbooks()) {
+      folder(folder, false);
+    }
+    Optional<Path> store = configuration.evidence();
+    if (store.isPresent()) {
+      folder(store.get(), true);
+    }
+    if (!created.isEmpty() && DoctorText.ROOT.equals(System.getProperty("user.name"))) {
+      tell("setup.root", String.join(" ", created));
+    }
+    return ApplicationCommand.exit(work(Program.NAMESPACE_SETUP, HEAP, List.of(file.toString())));
+  }
+
+  private String lines(OperatorLines temporal) {
+    StringBuilder lines = new StringBuilder(text("setup.print.namespace")).append('\n');
+    lines.append(temporal.create()).append('\n');
+    lines.append(text("setup.print.attributes")).append('\n');
+    for (RunAttribute attribute : RunAttribute.values()) {
+      lines.append(temporal.add(attribute)).append('\n');
+    }
+    return lines.toString();
+  }
+
+  /** Only where the file knows of no key at all: a worker's has none that signs, and needs none. */
+  private void key(Path file, Keys keys) throws IOException {
+    if (keys.signing().isPresent() || !keys.verifying().isEmpty()) {
+      tell("setup.key.there");
+      return;
+    }
+    Path folder = file.resolveSibling("secrets");
+    Path key = folder.resolve("starter.key");
+    Path lines = folder.resolve("starter.key.yml");
+    if (!Files.exists(key)) {
+      String id = "starter-" + LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC);
+      SigningKeys made = SigningKeys.make(id);
+      SecretFile.folder(folder);
+      SecretFile.write(key, made.privateText());
+      Files.writeString(
+          lines, KeysCommand.starterLines(id, key, made.publicText()) + historyKey(folder));
+      created.add(folder.toString());
+      tell("setup.key.made", key);
+    } else if (Files.exists(lines)) {
+      tell("setup.key.unnamed", key);
+    } else {
+      tell("setup.key.stranger", key);
+      return;
+    }
+    tell("setup.key.lines", file);
+    terminal().print("\n" + Files.readString(lines) + "\n");
+  }
+
+  /** Nothing runs yet, so proofs are required from the beginning. */
+  private String historyKey(Path folder) throws IOException {
+    Path key = folder.resolve("history.key");
+    if (!Files.exists(key)) {
+      SecretFile.write(key, HistoryKey.newText());
+    }
+    Instant now = terminal().clock().instant().truncatedTo(ChronoUnit.SECONDS);
+    return KeysCommand.historyLines("history-1", key) + "    required-from: " + now + "\n";
+  }
+
+  private void folder(Path folder, boolean secret) throws IOException {
+    if (Files.isDirectory(folder)) {
+      tell("setup.folder.there", folder);
+    } else if (secret) {
+      SecretFile.folder(folder);
+      created.add(folder.toString());
+      tell("setup.folder.secret", folder, System.getProperty("user.name", ""));
+    } else {
+      Files.createDirectories(folder);
+      tell("setup.folder.made", folder);
+    }
+  }
+
+  private void tell(String key, Object... arguments) {
+    terminal().print(text(key, arguments) + "\n");
+  }
+}

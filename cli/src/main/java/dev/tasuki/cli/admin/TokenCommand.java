@@ -1,0 +1,200 @@
+package dev.tasuki.cli.admin;
+
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.CommandGroup;
+import dev.tasuki.cli.ConfiguredCommand;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.SecretFile;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "token",
+    description = "Creates API tokens for users and systems.",
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = TokenCommand.New.class)
+public final class TokenCommand extends CommandGroup {
+
+  @Command(
+      name = "new",
+      description = "Creates a token and prints the lines for tasuki.yml. Tasuki keeps no copy.")
+  static final class New extends ConfiguredCommand {
+    private static final String ALERT = "alert:";
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,62}");
+    private static final int BYTES = 32;
+    private static final int VALID_DAYS = 90;
+
+    @Parameters(
+        index = "0",
+        paramLabel = "NAME",
+        description =
+            "A user under \"people\" in tasuki.yml, api:NAME for a system under api.clients, or"
+                + " alert:NAME for an integration under alerts.")
+    String name = "";
+
+    @Option(
+        names = "--expires",
+        paramLabel = "DATE",
+        description =
+            "The day (UTC) on which the token expires, such as 2027-03-31. Default: in 90 days."
+                + " Not for alert:NAME.")
+    Optional<String> expires = Optional.empty();
+
+    @Option(
+        names = "--out",
+        paramLabel = "FILE",
+        description = "Writes the token to a file that only you can read, instead of printing it.")
+    @Nullable Path out;
+
+    @Override
+    public ExitCode execute() throws IOException {
+      boolean alerts = name.startsWith(ALERT);
+      boolean client = name.startsWith(ApiSettings.CLIENT);
+      String plain = alerts || client ? name.substring(name.indexOf(':') + 1) : name;
+      if (!NAME.matcher(plain).matches()) {
+        throw wrongUsage("token.name", name);
+      }
+      if (alerts && expires.isPresent()) {
+        throw wrongUsage("token.alert.expires");
+      }
+      LocalDate until = until();
+      byte[] random = new byte[BYTES];
+      new SecureRandom().nextBytes(random);
+      String token = "tsk_" + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+      // A tasuki.yml with errors is told before there is a token that nobody knows what to do with.
+      String lines =
+          alerts
+              ? integration(plain)
+              : client ? client(plain, token, until) : member(plain, token, until);
+      handler(token);
+      terminal().print(lines);
+      return ExitCode.DONE;
+    }
+
+    private LocalDate until() {
+      LocalDate today = LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC);
+      if (expires.isEmpty()) {
+        return today.plusDays(VALID_DAYS);
+      }
+      LocalDate until;
+      try {
+        until = LocalDate.parse(expires.get());
+      } catch (DateTimeParseException e) {
+        throw new CliException(ExitCode.WRONG_USAGE, text("token.date", expires.get()), e);
+      }
+      if (!until.isAfter(today)) {
+        throw wrongUsage("token.past", until);
+      }
+      return until;
+    }
+
+    private void handler(String token) throws IOException {
+      if (out == null) {
+        terminal().print(text("token.shown") + "\n\n" + token + "\n\n");
+        return;
+      }
+      Path file = out.toAbsolutePath().normalize();
+      if (Files.exists(file)) {
+        throw new CliException(ExitCode.NO, text("new.exists", file));
+      }
+      SecretFile.write(file, token + "\n");
+      terminal().print(text("token.written", file) + "\n\n");
+    }
+
+    private String client(String client, String token, LocalDate until) {
+      return """
+      %s
+
+      api:
+        clients:
+          %s:
+            tokens:
+              - { hash: "%s", expires: %s }
+            runbooks: [YOUR-RUNBOOK]
+            targets: [YOUR-CLUSTER]
+            modes: [diagnose, dry-run]
+      """
+          .formatted(text("token.client"), client, Json.digestOfText(token), until);
+    }
+
+    private String member(String member, String token, LocalDate until) {
+      String entry =
+          """
+          people:
+            members:
+              %s:
+                tokens:
+                  - { hash: "%s", expires: %s }
+          """
+              .formatted(member, Json.digestOfText(token), until);
+      return text(known(member) ? "token.member" : "token.member.new", member)
+          + "\n\n"
+          + entry
+          + "\n"
+          + text("token.member.hand", member)
+          + "\n";
+    }
+
+    /** Where there is no tasuki.yml here, nobody is known. */
+    private boolean known(String member) {
+      return found()
+          .map(terminal()::configuration)
+          .map(TasukiConfiguration::people)
+          .filter(people -> people.members().containsKey(member))
+          .isPresent();
+    }
+
+    private String integration(String integration) {
+      String reference =
+          out == null
+              ? "env:"
+                  + integration.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_")
+                  + "_TOKEN"
+              : "file:" + out.toAbsolutePath().normalize();
+      Optional<TasukiConfiguration> here = found().map(terminal()::configuration);
+      boolean known = here.filter(file -> file.alerts().containsKey(integration)).isPresent();
+      String entry =
+          """
+          alerts:
+            %s:
+              tokens: ["%s"]
+          """
+              .formatted(integration, reference);
+      String receiver =
+          """
+          receivers:
+            - name: tasuki
+              webhook_configs:
+                - url: %s/alerts/%s
+                  http_config: { authorization: { credentials_file: /PATH/TO/THE/TOKEN } }
+          """
+              .formatted(
+                  here.map(file -> file.links().starter()).orElse("https://YOUR-STARTER"),
+                  integration);
+      return text(known ? "token.alert" : "token.alert.new", integration)
+          + "\n\n"
+          + entry
+          + (known ? "" : "    source: alertmanager\n    targets: [YOUR-CLUSTER]\n")
+          + "\n"
+          + text("token.alert.hand")
+          + "\n\n"
+          + receiver;
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package dev.tasuki.cli.admin;
+
+import dev.tasuki.cli.ChildJvm;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.configuration.installation.Program;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "up",
+    description = {
+      "Runs Tasuki on this machine.",
+      "Without --config it also runs Temporal and fake targets."
+    })
+public final class UpCommand extends TerminalCommand {
+  @Option(names = "--config", paramLabel = "FILE", description = "Path to tasuki.yml.")
+  @Nullable Path config;
+
+  @Option(
+      names = "--temporal",
+      paramLabel = "ADDRESS",
+      description = "host:port of Temporal. Overrides tasuki.yml.")
+  @Nullable String temporal;
+
+  @Option(
+      names = "--aws",
+      paramLabel = "FILE",
+      description = "A scenario file with the responses and faults of the fake AWS.")
+  @Nullable Path aws;
+
+  @Mixin ClusterOption cluster = new ClusterOption();
+
+  @Override
+  public ExitCode execute() {
+    if (config == null) {
+      if (temporal != null) {
+        throw wrongUsage("up.temporal");
+      }
+      List<String> up = new ArrayList<>(List.of("up"));
+      up.addAll(cluster.arguments(this));
+      if (aws != null) {
+        up.addAll(List.of("--aws", aws.toString()));
+      }
+      return Demonstration.run(up, terminal());
+    }
+    if (aws != null) {
+      throw wrongUsage("up.aws");
+    }
+    SortedMap<String, String> more = new TreeMap<>();
+    if (temporal != null) {
+      more.put("TASUKI_TEMPORAL_ADDRESS", temporal);
+    }
+    ChildJvm rooms = new ChildJvm(terminal(), messages());
+    List<String> arguments = List.of("--config", config.toString());
+    Process worker = rooms.serve(Program.WORKER, arguments, more);
+    Process starter = rooms.serve(Program.STARTER, arguments, more);
+    var _ = worker.onExit().thenRun(starter::destroy);
+    var _ = starter.onExit().thenRun(worker::destroy);
+    int first = rooms.await(worker);
+    int second = rooms.await(starter);
+    return ApplicationCommand.exit(first == 0 ? second : first);
+  }
+}

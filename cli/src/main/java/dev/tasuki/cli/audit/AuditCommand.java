@@ -1,0 +1,204 @@
+package dev.tasuki.cli.audit;
+
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.Output;
+import dev.tasuki.cli.Terminal;
+import dev.tasuki.cli.TextTable;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.chain.JournalRow;
+import dev.tasuki.journal.chain.JournalSearch;
+import dev.tasuki.journal.chain.JournalSegment;
+import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.type.DurationText;
+import dev.tasuki.values.type.MomentText;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "audit",
+    description = "Lists who started, approved and changed what.",
+    subcommands = {AuditVerifyCommand.class, AuditCommand.Head.class})
+public final class AuditCommand extends JournalCommand {
+  /** The journal stores this kind as {@link #QUESTION}, and --kind accepts both names. */
+  private static final String APPROVAL_REQUEST = "approval-request";
+
+  private static final String QUESTION = "question";
+  private static final List<String> OF_PEOPLE =
+      List.of(
+          "start",
+          "decision",
+          "break-glass",
+          "command",
+          "answer",
+          "review",
+          "late-click",
+          "refusal",
+          "codec",
+          "schedule");
+
+  private static final List<String> OTHER_KINDS =
+      List.of(
+          "request",
+          "incident",
+          APPROVAL_REQUEST,
+          "form",
+          "hold",
+          "intent",
+          "outcome",
+          "lost",
+          "probe",
+          "evidence",
+          "end",
+          "session",
+          "configuration",
+          "bundle",
+          "switches",
+          "outage",
+          "dropped",
+          "forged");
+
+  /** Printed at once, so that a year needs little memory. */
+  private static final int ROWS = 10_000;
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description = "Only entries since then: 30d, 2026-11-01, or 2026-11-01T09:00:00+09:00.")
+  Optional<String> since = Optional.empty();
+
+  @Option(names = "--until", paramLabel = "TIME", description = "Only entries before then.")
+  Optional<String> until = Optional.empty();
+
+  @Option(names = "--person", paramLabel = "NAME", description = "Only what this user did.")
+  String person = "";
+
+  @Option(names = "--target", paramLabel = "NAME", description = "Only on this cluster or account.")
+  String target = "";
+
+  @Option(names = "--runbook", paramLabel = "ID", description = "Only this runbook.")
+  String runbook = "";
+
+  @Option(
+      names = "--run",
+      paramLabel = "RUN",
+      description = "All entries of this run and its child runs. Give the full id.")
+  String run = "";
+
+  @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      split = ",",
+      description =
+          "Such as decision,break-glass or intent,outcome; or all. Default: what users did.")
+  List<String> kinds = new ArrayList<>();
+
+  @Option(
+      names = "--output",
+      paramLabel = "text|json",
+      description = "Output format. Default: text.")
+  Output output = Output.text;
+
+  @Override
+  ExitCode read(JournalStore store, Optional<TasukiConfiguration> configuration)
+      throws IOException {
+    List<String> wanted = kinds.isEmpty() && run.isEmpty() ? OF_PEOPLE : kinds;
+    JournalSearch search =
+        new JournalSearch(
+            since.map(this::moment).orElse(Instant.EPOCH),
+            until.map(this::moment).orElse(Instant.MAX),
+            wanted.contains("all")
+                ? List.of()
+                : wanted.stream()
+                    .map(kind -> kind.equals(APPROVAL_REQUEST) ? QUESTION : kind)
+                    .toList(),
+            person.toLowerCase(Locale.ROOT),
+            target,
+            runbook,
+            run);
+    refuseWhatFindsNothing(search);
+    long count = search.in(store).gather(Gatherers.windowFixed(ROWS)).mapToLong(this::print).sum();
+    terminal().complain(text("audit.count", count));
+    return ExitCode.DONE;
+  }
+
+  /** An empty list would say that nothing happened. */
+  private void refuseWhatFindsNothing(JournalSearch search) {
+    List<String> known = Stream.concat(OF_PEOPLE.stream(), OTHER_KINDS.stream()).toList();
+    for (String kind : search.kinds()) {
+      if (!known.contains(kind) && !kind.equals(QUESTION)) {
+        throw new CliException(
+            ExitCode.WRONG_USAGE, text("audit.kind", kind, String.join(", ", known)));
+      }
+    }
+    if (!search.since().isBefore(search.until())) {
+      throw new CliException(
+          ExitCode.WRONG_USAGE, text("audit.span", since.orElse("1970-01-01"), until.orElse("")));
+    }
+    if (!run.isEmpty() && run.split(":", -1).length < 3) {
+      throw new CliException(ExitCode.WRONG_USAGE, text("audit.run", run));
+    }
+  }
+
+  /** Past {@link Terminal#print}, which would rewrite commands that users quoted. */
+  private int print(List<JournalRow> rows) {
+    if (output == Output.json) {
+      rows.forEach(row -> terminal().out().println(Json.write(row)));
+    } else {
+      TextTable table = new TextTable(text("audit.columns").split(",", -1), terminal().color());
+      for (JournalRow row : rows) {
+        String at =
+            DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+                row.at().truncatedTo(ChronoUnit.SECONDS).atZone(terminal().zone()));
+        String about =
+            row.run().isEmpty() ? (row.runbook() + " " + row.target()).strip() : row.run();
+        String kind = row.kind().equals(QUESTION) ? APPROVAL_REQUEST : row.kind();
+        table.row(
+            Stream.of(at, kind, row.person(), about, row.step(), row.text())
+                .map(JournalEntry::line)
+                .toArray(String[]::new));
+      }
+      terminal().out().print(table.text());
+    }
+    return rows.size();
+  }
+
+  private Instant moment(String written) {
+    try {
+      return DurationText.parse(written)
+          .map(terminal().clock().instant()::minus)
+          .or(() -> written.contains(":") ? MomentText.parse(written) : Optional.empty())
+          .orElseGet(() -> LocalDate.parse(written).atStartOfDay(terminal().zone()).toInstant());
+    } catch (DateTimeException e) {
+      throw new CliException(ExitCode.WRONG_USAGE, text("audit.time", written), e);
+    }
+  }
+
+  @Command(
+      name = "head",
+      description = "Prints the journal's head. Store it elsewhere for audit verify --pin.")
+  static final class Head extends JournalCommand {
+    @Override
+    ExitCode read(JournalStore store, Optional<TasukiConfiguration> configuration)
+        throws IOException {
+      terminal()
+          .print(
+              JournalSegment.read(store, Math.max(1, store.lastSegment())).signed().pin() + "\n");
+      return ExitCode.DONE;
+    }
+  }
+}

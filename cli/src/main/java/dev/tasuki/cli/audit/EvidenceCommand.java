@@ -1,0 +1,129 @@
+package dev.tasuki.cli.audit;
+
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.CommandGroup;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.Output;
+import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.journal.bundle.BundledRun;
+import dev.tasuki.journal.bundle.EvidenceBundle;
+import dev.tasuki.journal.bundle.EvidenceCheck;
+import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.runs.payload.PayloadFolder;
+import dev.tasuki.values.problem.CauseText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "evidence",
+    description = "Exports and verifies the evidence of a run.",
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {EvidenceCommand.Export.class, EvidenceCommand.Verify.class})
+public final class EvidenceCommand extends CommandGroup {
+  @Command(
+      name = "export",
+      description =
+          "Writes a run's approval requests, decisions and changes to a ZIP file, and verifies it.")
+  static final class Export extends JournalCommand {
+    @Parameters(
+        paramLabel = "RUN",
+        descriptionKey = "whole-run",
+        description = "The full id of the run.")
+    String run = "";
+
+    @Option(
+        names = "--out",
+        paramLabel = "FILE",
+        description = "The file to create. Default: named after the run.")
+    Optional<Path> out = Optional.empty();
+
+    @Option(
+        names = "--payloads",
+        paramLabel = "FOLDER",
+        description = "The folder of sealed outputs. Default: evidence.folder in tasuki.yml.")
+    Optional<Path> payloads = Optional.empty();
+
+    @Override
+    ExitCode read(JournalStore store, Optional<TasukiConfiguration> configuration)
+        throws IOException {
+      Path file = out.orElseGet(() -> Path.of(run.replaceAll("[^\\w-]", "_") + ".zip"));
+      EvidenceBundle bundle =
+          EvidenceBundle.of(
+              run,
+              store,
+              payloads
+                  .or(() -> configuration.flatMap(TasukiConfiguration::evidence))
+                  .map(PayloadFolder::new));
+      try {
+        bundle.write(file);
+      } catch (IOException e) {
+        throw new CliException(
+            ExitCode.NO, text("evidence.unwritten", file, CauseText.ofFile(e)), e);
+      }
+      terminal().print(text("evidence.written", file) + "\n");
+      return check(this, bundle, keysOf(configuration), Output.text);
+    }
+  }
+
+  @Command(name = "verify", description = "Verifies an evidence bundle. Needs only the file.")
+  static final class Verify extends TerminalCommand {
+    @Parameters(
+        paramLabel = "FILE",
+        descriptionKey = "evidence-file",
+        description = "A file from tasuki evidence export.")
+    Path file = Path.of("");
+
+    @Option(
+        names = "--key",
+        paramLabel = "PUBLIC",
+        description = "A public key of the journal. Other signers are rejected. Repeatable.")
+    List<String> keys = new ArrayList<>();
+
+    @Option(
+        names = "--output",
+        paramLabel = "text|json",
+        description = "Output format. Default: text.")
+    Output output = Output.text;
+
+    @Override
+    public ExitCode execute() {
+      return check(this, EvidenceBundle.read(file), keys, output);
+    }
+  }
+
+  private static ExitCode check(
+      TerminalCommand command, EvidenceBundle bundle, List<String> keys, Output output) {
+    EvidenceCheck found = EvidenceCheck.of(bundle, keys);
+    List<String> lines =
+        new ArrayList<>(List.of(command.text("audit.intact", found.entries(), found.head())));
+    if (found.runs().size() > 1) {
+      lines.add(command.text("evidence.several", found.runs().size(), found.run()));
+      found.runs().forEach(run -> lines.add("  " + line(command, run)));
+    } else {
+      lines.add(command.text(found.whole() ? "evidence.whole" : "evidence.part", found.run()));
+    }
+    found.keys().forEach(key -> lines.add(command.text("audit.key", key)));
+    found.starterKeys().forEach(key -> lines.add(command.text("evidence.starter", key)));
+    if (keys.isEmpty()) {
+      lines.add(command.text("audit.no-key"));
+    }
+    return AuditVerifyCommand.tell(command, output, found, found.flaws(), lines);
+  }
+
+  private static String line(TerminalCommand command, BundledRun run) {
+    String missing = command.text("evidence.missing");
+    return command.text(
+        "evidence.one",
+        run.firstRunId().isEmpty() ? missing : run.firstRunId(),
+        run.started().map(Instant::toString).orElse(missing),
+        run.ended().map(Instant::toString).orElse(missing));
+  }
+}

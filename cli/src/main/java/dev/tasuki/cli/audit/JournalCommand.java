@@ -1,0 +1,65 @@
+package dev.tasuki.cli.audit;
+
+import dev.tasuki.cli.ConfiguredCommand;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.configuration.JournalSettings;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.journal.store.Journals;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParentCommand;
+
+/** A command that reads the journal's store itself, without starter or Temporal. */
+abstract class JournalCommand extends ConfiguredCommand {
+  @Option(
+      names = "--journal",
+      paramLabel = "FOLDER",
+      description = "The folder of a journal or its copy, instead of the one in tasuki.yml.")
+  Optional<Path> journal = Optional.empty();
+
+  @ParentCommand @Nullable Object parent;
+
+  /** The configuration is absent where a folder was named. */
+  abstract ExitCode read(JournalStore store, Optional<TasukiConfiguration> configuration)
+      throws IOException;
+
+  @Override
+  public final ExitCode execute() {
+    if (parent instanceof JournalCommand audit) {
+      journal = journal.or(() -> audit.journal);
+      config = config == null ? audit.config : config;
+    }
+    // The clients of the stores would complain that the command line keeps no log.
+    System.setProperty("slf4j.internal.verbosity", "ERROR");
+    Optional<TasukiConfiguration> configuration =
+        journal.isPresent() ? Optional.empty() : found().map(terminal()::configuration);
+    JournalSettings.Location location =
+        configuration
+            .flatMap(TasukiConfiguration::journal)
+            .map(JournalSettings::location)
+            .or(() -> journal.map(JournalSettings.InFolder::new))
+            .orElseThrow(() -> wrongUsage("audit.nowhere"));
+    try (JournalStore store = Journals.store(location, Secrets.of(terminal().environment()))) {
+      return read(store, configuration);
+    } catch (IOException | UncheckedIOException e) {
+      throw new RunbookException(
+          RunbookError.JOURNAL_UNREACHABLE, "the journal cannot be read: " + e, e);
+    }
+  }
+
+  static List<String> keysOf(Optional<TasukiConfiguration> configuration) {
+    return configuration
+        .flatMap(TasukiConfiguration::journal)
+        .map(settings -> List.copyOf(settings.verifying().values()))
+        .orElse(List.of());
+  }
+}

@@ -1,0 +1,179 @@
+package dev.tasuki.cli.author;
+
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.Output;
+import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.Loaded;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.library.ServiceTiers;
+import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.problem.ProblemRenderer;
+import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.problem.Severity;
+import dev.tasuki.values.yaml.SourceText;
+import dev.tasuki.values.yaml.SourceTexts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "check", description = "Checks runbooks or tasuki.yml and reports every problem.")
+public final class CheckCommand extends TerminalCommand {
+  private static final String CONFIGURATION = "tasuki.yml";
+
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "PATH",
+      description = "Runbook files or folders. Default: the current folder.")
+  List<Path> paths = new ArrayList<>();
+
+  @Option(names = "--config", paramLabel = "FILE", description = "Checks this tasuki.yml.")
+  @Nullable Path config;
+
+  @Option(
+      names = "--output",
+      paramLabel = "text|json",
+      description = "Output format. Default: text.")
+  Output output = Output.text;
+
+  private final SortedMap<String, SourceText> sources = new TreeMap<>();
+  private final List<Problem> problems = new ArrayList<>();
+  private final List<SourceText> files = new ArrayList<>();
+
+  @Override
+  public ExitCode execute() throws IOException {
+    if (config != null) {
+      configuration(config);
+    }
+    List<Path> asked = paths.isEmpty() && config == null ? List.of(Path.of("")) : paths;
+    for (Path path : asked) {
+      check(path);
+    }
+    Optional<TasukiConfiguration> around = around();
+    problems.addAll(
+        Library.check(
+            files,
+            around.map(TasukiConfiguration::runbooks).orElse(List.of()),
+            StandardCatalogue.get(),
+            around));
+    long errors = problems.stream().filter(p -> p.severity() == Severity.ERROR).count();
+    terminal().print(output == Output.json ? ProblemRenderer.json(problems) + "\n" : told(errors));
+    return errors == 0 ? ExitCode.DONE : ExitCode.NO;
+  }
+
+  private void check(Path path) throws IOException {
+    if (Files.isDirectory(path)) {
+      folder(path);
+    } else if (!Files.exists(path)) {
+      throw new CliException(ExitCode.NO, text("check.none", path));
+    } else if (path.endsWith(CONFIGURATION)) {
+      configuration(path);
+    } else {
+      file(path, _ -> true);
+    }
+  }
+
+  private void configuration(Path file) {
+    Loaded loaded = ConfigurationReader.read(file, terminal().environment());
+    loaded.source().ifPresent(source -> sources.put(source.file(), source));
+    problems.addAll(loaded.problems());
+    loaded.configuration().ifPresent(read -> problems.addAll(ServiceTiers.check(read.systems())));
+    loaded
+        .configuration()
+        .ifPresent(
+            read ->
+                read.people()
+                    .duty()
+                    .values()
+                    .forEach(
+                        rota ->
+                            rota.gapAhead(
+                                    terminal().clock().instant(), Place.ofFile(file.toString()))
+                                .ifPresent(problems::add)));
+  }
+
+  private void file(Path file, Predicate<SourceText> wanted) {
+    Problems unreadable = new Problems();
+    Optional<SourceText> source = SourceText.read(file, unreadable).filter(wanted);
+    problems.addAll(unreadable.sorted());
+    if (source.isPresent()) {
+      sources.put(source.get().file(), source.get());
+      files.add(source.get());
+    }
+  }
+
+  /** A file's first key says what it is. */
+  private void folder(Path folder) throws IOException {
+    try (Stream<Path> found = Files.walk(folder)) {
+      for (Path file : found.filter(Library::isYaml).sorted().toList()) {
+        file(file, Library::isOfTheLanguage);
+      }
+    }
+  }
+
+  /**
+   * Where blocks, guards and children are sought that are not among the files asked about, and
+   * under whose policy approvers must be able to pass the gates; empty if there is none.
+   */
+  private Optional<TasukiConfiguration> around() {
+    Optional<Path> file = terminal().configurationFile(Optional.ofNullable(config));
+    if (file.isEmpty()) {
+      return Optional.empty();
+    }
+    Loaded loaded = ConfigurationReader.read(file.get(), terminal().environment());
+    if (loaded.configuration().isEmpty() && config == null) {
+      terminal().complain(text("check.unread", file.get()));
+    }
+    return loaded.configuration();
+  }
+
+  private String told(long errors) {
+    String shown =
+        ProblemRenderer.text(problems, new SourceTexts(sources.values()), terminal().language());
+    List<String> counts = new ArrayList<>();
+    if (errors > 0) {
+      counts.add(text("check.errors", errors));
+    }
+    if (problems.size() > errors) {
+      counts.add(text("check.warnings", problems.size() - errors));
+    }
+    if (counts.isEmpty()) {
+      return files.isEmpty() && config != null
+          ? text("check.configuration", config) + "\n"
+          : good() + "\n";
+    }
+    return shown + "\n" + String.join(", ", counts) + "\n";
+  }
+
+  /** How many files of each kind were checked. */
+  private String good() {
+    SortedMap<FileKind, Integer> counts = new TreeMap<>();
+    files.forEach(
+        file -> counts.merge(Library.kind(file).orElse(FileKind.RUNBOOK), 1, Integer::sum));
+    if (counts.isEmpty()) {
+      return text("check.nothing");
+    }
+    List<String> parts = new ArrayList<>();
+    counts.forEach((kind, count) -> parts.add(text("check.kind." + kind.word(), count)));
+    return text(
+        "check.good",
+        String.join(terminal().language().equals(Locale.JAPANESE) ? "、" : ", ", parts));
+  }
+}

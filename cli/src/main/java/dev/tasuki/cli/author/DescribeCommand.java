@@ -1,0 +1,79 @@
+package dev.tasuki.cli.author;
+
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.Output;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.parameter.ParameterValues;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.problem.ProblemText;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "describe",
+    description = "Shows a runbook's parameters, steps, permissions and rollback.")
+public final class DescribeCommand extends LibraryCommand {
+  @Parameters(paramLabel = "RUNBOOK", description = "Id of the runbook.")
+  String runbook = "";
+
+  @Option(
+      names = "--manual",
+      description = "Prints the kubectl and aws commands for doing it manually.")
+  boolean manual;
+
+  @Option(
+      names = "-p",
+      paramLabel = "NAME=VALUE",
+      description = "A parameter, for --manual. Repeatable.")
+  Map<String, String> parameters = new LinkedHashMap<>();
+
+  @Option(
+      names = "--target",
+      paramLabel = "NAME",
+      description = "The cluster or account, for --manual.")
+  String target = "TARGET";
+
+  @Override
+  public ExitCode execute() {
+    CheckedRunbook found = known(library(), runbook);
+    if (manual) {
+      terminal().print(manual(found));
+    } else if (output == Output.json) {
+      terminal().print(Json.write(found.pin()) + "\n");
+    } else {
+      terminal()
+          .print(
+              new RunbookText(messages(), terminal().color(), terminal().language().getLanguage())
+                  .of(found));
+    }
+    return ExitCode.DONE;
+  }
+
+  private String manual(CheckedRunbook found) {
+    RunbookDefinition definition = found.definition();
+    ParameterValues.Checked checked = ParameterValues.check(definition, parameters);
+    if (!checked.ok()) {
+      List<String> complaints =
+          checked.complaints().stream()
+              .map(complaint -> ProblemText.in(complaint.text(), terminal().language()))
+              .toList();
+      throw new CliException(
+          ExitCode.WRONG_USAGE, complaints.stream().collect(Collectors.joining("\n  ")));
+    }
+    return new ManualLines(
+            StandardCatalogue.get(),
+            found.pin(),
+            ParameterValues.bind(definition, checked.values()),
+            target,
+            messages())
+        .text();
+  }
+}

@@ -1,0 +1,176 @@
+package dev.tasuki.cli.author;
+
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.cli.importer.DocumentText;
+import dev.tasuki.cli.importer.Importer;
+import dev.tasuki.cli.importer.draft.Draft;
+import dev.tasuki.cli.importer.draft.NotUnderstoodException;
+import dev.tasuki.cli.importer.draft.WrittenDraft;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.runbook.library.ShippedFiles;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.problem.ProblemRenderer;
+import dev.tasuki.values.yaml.SourceText;
+import dev.tasuki.values.yaml.SourceTexts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "import",
+    description = "Drafts a runbook from Markdown or an SSM Automation document.")
+public final class ImportCommand extends TerminalCommand {
+  private static final String ID = "[a-z][a-z0-9]*(-[a-z0-9]+)*";
+  private static final int LONGEST_ID = 63;
+
+  @Parameters(
+      paramLabel = "FILE",
+      description =
+          "Markdown with kubectl and aws commands, or an Automation document in YAML or JSON.")
+  Path file = Path.of("");
+
+  @Option(
+      names = "--id",
+      paramLabel = "ID",
+      description = "The runbook's id. Default: derived from the file name.")
+  Optional<String> named = Optional.empty();
+
+  @Option(
+      names = "--owner",
+      paramLabel = "GROUP",
+      description =
+          "The group that owns it and does its manual tasks. Default: the first group in tasuki.yml, or @sre.")
+  Optional<String> owner = Optional.empty();
+
+  @Option(
+      names = "--encoding",
+      paramLabel = "NAME",
+      description =
+          "The file's encoding, such as windows-1252. UTF-8, UTF-16 and Japanese encodings are detected.")
+  Optional<String> encoding = Optional.empty();
+
+  @Option(
+      names = "--folder",
+      paramLabel = "FOLDER",
+      description = "Where to write ID.yaml. Default: the current folder.")
+  Path folder = Path.of("");
+
+  @Override
+  public ExitCode execute() throws IOException {
+    if (!Files.isRegularFile(file)) {
+      throw new CliException(ExitCode.NO, text("import.none", file));
+    }
+    String name = file.getFileName().toString();
+    String id = named.orElseGet(() -> idOf(name));
+    if (!id.matches(ID) || id.length() > LONGEST_ID) {
+      throw wrongUsage("new.id", id);
+    }
+    Path written = folder.resolve(id + ".yaml");
+    if (Files.exists(written)) {
+      throw new CliException(ExitCode.NO, text("import.exists", written));
+    }
+    Importer.Imported imported = read(name, id);
+    WrittenDraft draft = imported.draft();
+    Files.createDirectories(folder.toAbsolutePath());
+    Files.writeString(written, draft.text(), StandardOpenOption.CREATE_NEW);
+    draft
+        .decisions()
+        .forEach(
+            (line, what) ->
+                terminal().print(written + ":" + line + ": " + TerminalText.line(what) + "\n"));
+    terminal()
+        .print(
+            "\n"
+                + text(
+                    "import.done",
+                    written,
+                    draft.actions(),
+                    draft.tasks(),
+                    draft.decisions().size())
+                + "\n");
+    if (ShippedFiles.folders().containsKey(id)) {
+      terminal().print(text("new.hides", id) + "\n");
+    }
+    if (imported.errors().isEmpty()) {
+      return ExitCode.DONE;
+    }
+    SourceTexts lines = new SourceTexts(List.of(new SourceText(id + ".yaml", draft.text())));
+    terminal().print(ProblemRenderer.text(imported.errors(), lines, terminal().language()));
+    return ExitCode.NO;
+  }
+
+  private Importer.Imported read(String name, String id) throws IOException {
+    String group = group();
+    Optional<Charset> charset = encoding.map(this::charset);
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(SourceText.MAXIMUM_BYTES + 1);
+      if (bytes.length > SourceText.MAXIMUM_BYTES) {
+        throw new NotUnderstoodException("file.large");
+      }
+      DocumentText document = DocumentText.of(bytes, charset);
+      if (charset.isEmpty() && !document.charset().equals(StandardCharsets.UTF_8)) {
+        terminal().print(text("import.encoding", file, document.charset().name()) + "\n");
+      }
+      return Importer.draft(document, name, id, group, terminal().language());
+    } catch (NotUnderstoodException why) {
+      throw new CliException(
+          ExitCode.NO,
+          text("import.refused", file, why.in(Draft.texts(terminal().language()))),
+          why);
+    }
+  }
+
+  private Charset charset(String name) {
+    try {
+      return Charset.forName(name);
+    } catch (IllegalArgumentException e) {
+      throw new CliException(ExitCode.WRONG_USAGE, text("import.charset", name), e);
+    }
+  }
+
+  private String group() {
+    String group =
+        owner
+            .or(
+                () ->
+                    terminal()
+                        .configurationFile(Optional.empty())
+                        .flatMap(
+                            found ->
+                                ConfigurationReader.read(found, terminal().environment())
+                                    .configuration())
+                        .flatMap(
+                            configuration ->
+                                configuration.people().groups().keySet().stream().findFirst()))
+            .orElse("sre")
+            .replaceFirst("^@", "");
+    if (!group.matches(ID)) {
+      throw wrongUsage("import.owner", group);
+    }
+    return "@" + group;
+  }
+
+  /** A name without Latin letters gives {@code imported}. */
+  private static String idOf(String name) {
+    String words =
+        name.replaceFirst("\\.[^.]*$", "")
+            .replaceAll("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z]{2})", "-")
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("[^a-z0-9]+", "-")
+            .replaceFirst("^[-0-9]+", "");
+    String id = words.substring(0, Math.min(words.length(), LONGEST_ID)).replaceFirst("-$", "");
+    return id.isEmpty() ? "imported" : id;
+  }
+}

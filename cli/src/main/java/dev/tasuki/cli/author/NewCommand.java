@@ -1,0 +1,77 @@
+package dev.tasuki.cli.author;
+
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.runbook.format.RunbookSkeleton;
+import dev.tasuki.runbook.library.ShippedFiles;
+import dev.tasuki.values.problem.NearestName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "new", description = "Creates a runbook from a template or a shipped runbook.")
+public final class NewCommand extends TerminalCommand {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "ID",
+      description = "The runbook's id. Default with --from: the id of the shipped runbook.")
+  Optional<String> named = Optional.empty();
+
+  @Option(
+      names = "--from",
+      paramLabel = "RUNBOOK",
+      description = "Copies this shipped runbook, with its tests and Japanese texts.")
+  Optional<String> from = Optional.empty();
+
+  @Option(
+      names = "--folder",
+      paramLabel = "FOLDER",
+      description = "Where to write ID.yaml. Default: the current folder.")
+  Path folder = Path.of("");
+
+  @Override
+  public ExitCode execute() throws IOException {
+    String id = named.or(() -> from).orElse("");
+    if (!id.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*") || id.length() > 63) {
+      throw wrongUsage("new.id", id);
+    }
+    Map<String, String> files =
+        from.isPresent() ? copy(from.get(), id) : Map.of(id + ".yaml", RunbookSkeleton.runbook(id));
+    for (String name : files.keySet()) {
+      if (Files.exists(folder.resolve(name))) {
+        throw new CliException(ExitCode.NO, text("new.exists", folder.resolve(name)));
+      }
+    }
+    Files.createDirectories(folder.toAbsolutePath());
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Files.writeString(
+          folder.resolve(file.getKey()), file.getValue(), StandardOpenOption.CREATE_NEW);
+    }
+    terminal().print(text("new.done", folder.resolve(id + ".yaml")) + "\n");
+    from.ifPresent(
+        shipped ->
+            terminal()
+                .print(text(shipped.equals(id) ? "new.hides" : "new.beside", shipped) + "\n"));
+    return ExitCode.DONE;
+  }
+
+  private Map<String, String> copy(String shipped, String id) {
+    Set<String> known = ShippedFiles.folders().keySet();
+    if (!known.contains(shipped)) {
+      throw new CliException(
+          ExitCode.WRONG_USAGE,
+          NearestName.of(shipped, known)
+              .map(near -> text("runbook.near", shipped, near))
+              .orElseGet(() -> text("runbook.unknown", shipped)));
+    }
+    return ShippedFiles.copy(shipped, id);
+  }
+}

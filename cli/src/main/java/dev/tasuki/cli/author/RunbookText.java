@@ -1,0 +1,126 @@
+package dev.tasuki.cli.author;
+
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.cli.IndentedText;
+import dev.tasuki.cli.admin.PermissionsCommand;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.GuardUse;
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.ParameterType;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.plan.PlannedSteps;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.type.DurationText;
+import dev.tasuki.values.type.Values;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** A runbook for users who have to decide whether it helps them. */
+final class RunbookText {
+
+  private final Messages texts;
+  private final String language;
+  private final IndentedText text;
+
+  /**
+   * How it is written.
+   *
+   * @param language two letters, such as {@code ja}
+   */
+  RunbookText(Messages texts, boolean color, String language) {
+    this.language = language;
+    this.texts = texts;
+    this.text = new IndentedText(color);
+  }
+
+  String of(CheckedRunbook runbook) {
+    RunbookDefinition definition = runbook.definition(language);
+    text.head(definition.id() + ": " + definition.title());
+    definition.summary().ifPresent(summary -> text.line(0, TerminalText.line(summary)));
+    text.line(0, texts.text("describe.target", definition.target().word()));
+    text.line(0, texts.text("describe.owner", definition.owner()));
+    if (!definition.premise().isEmpty()) {
+      text.line(
+          0,
+          texts.text(
+              "describe.premise",
+              definition.premise().stream()
+                  .map(GuardUse::guard)
+                  .collect(Collectors.joining(", "))));
+    }
+    if (!definition.parameters().isEmpty()) {
+      text.line(0, "");
+      text.head(texts.text("describe.parameters"));
+      definition.parameters().forEach(this::parameter);
+    }
+    if (!definition.triggers().isEmpty()) {
+      text.line(0, "");
+      text.head(texts.text("describe.triggers"));
+      definition
+          .triggers()
+          .forEach(
+              trigger ->
+                  text.line(
+                      1,
+                      trigger.source()
+                          + ": "
+                          + TerminalText.line(
+                              trigger
+                                  .schedule()
+                                  .map(at -> at.cron() + " " + at.zone())
+                                  .orElse(trigger.when().text()))
+                          + " → "
+                          + trigger.start().word()));
+    }
+    text.line(0, "");
+    text.head(texts.text("describe.steps"));
+    new StepText(texts, text).write(PlannedSteps.of(runbook.pin(language), Template::text), 1);
+    needs(runbook);
+    return text.toString();
+  }
+
+  private void parameter(Parameter parameter) {
+    String need =
+        parameter.required()
+            ? texts.text("describe.required")
+            : parameter
+                .defaultValue()
+                .map(value -> texts.text("describe.default", asWritten(parameter, value)))
+                .orElseGet(() -> texts.text("describe.optional"));
+    text.line(
+        1,
+        "%s (%s, %s)%s"
+            .formatted(
+                parameter.name(),
+                parameter.type().word(),
+                need,
+                parameter.description().map(d -> ": " + TerminalText.line(d)).orElse("")));
+  }
+
+  /** Durations are kept as ISO-8601 text, and written as the language writes them. */
+  private static Object asWritten(Parameter parameter, Object value) {
+    return parameter.type() == ParameterType.DURATION
+        ? DurationText.write(Values.duration(value))
+        : value;
+  }
+
+  private void needs(CheckedRunbook runbook) {
+    SortedSet<String> needs = new TreeSet<>();
+    for (ContractFacts call : runbook.calls()) {
+      call.permissions()
+          .forEach(
+              permission ->
+                  needs.add(
+                      Sentences.in(PermissionsCommand.written(permission), texts.language())));
+    }
+    if (!needs.isEmpty()) {
+      text.line(0, "");
+      text.head(texts.text("describe.needs"));
+      needs.forEach(need -> text.line(1, need));
+    }
+  }
+}

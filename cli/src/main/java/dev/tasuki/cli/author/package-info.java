@@ -1,0 +1,5 @@
+/** Commands for authors of runbooks. */
+@NullMarked
+package dev.tasuki.cli.author;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,59 @@
+package dev.tasuki.cli.incident;
+
+import dev.tasuki.cli.CommandGroup;
+import dev.tasuki.incidents.model.IncidentCommandNames;
+import java.util.Map;
+import java.util.Stack;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+
+@Command(
+    name = "incident",
+    description = "Opens, shows and manages incidents, and writes their reports.",
+    preprocessor = IncidentGroup.FormerNames.class,
+    subcommands = {
+      IncidentOpenCommand.class,
+      IncidentReadings.Listing.class,
+      IncidentReadings.Show.class,
+      IncidentReadings.Summary.class,
+      IncidentReadings.Log.class,
+      IncidentLeading.Acknowledge.class,
+      IncidentLeading.News.class,
+      IncidentLeading.Severity.class,
+      IncidentLeading.Phase.class,
+      IncidentLeading.HandOver.class,
+      IncidentLeading.Take.class,
+      IncidentLeading.Deputy.class,
+      IncidentLeading.Call.class,
+      IncidentLeading.Close.class,
+      IncidentRecording.Fact.class,
+      IncidentRecording.Attach.class,
+      IncidentRecording.Link.class,
+      IncidentRecording.Join.class,
+      IncidentRecording.Aware.class,
+      IncidentRecording.Reported.class,
+      IncidentRecording.Waive.class,
+      IncidentRecording.Settle.class,
+      IncidentRecording.Todo.class,
+      IncidentRecording.TodoTicket.class,
+      IncidentRecording.TodoDone.class,
+      IncidentRecording.Field.class,
+      IncidentReadings.Report.class,
+      IncidentRecording.Sign.class,
+      IncidentReadings.Figures.class
+    })
+public final class IncidentGroup extends CommandGroup {
+  /** Accepts the former names of subcommands. Help would list picocli's own aliases. */
+  static final class FormerNames implements IParameterPreprocessor {
+    @Override
+    public boolean preprocess(
+        Stack<String> arguments, CommandSpec command, ArgSpec unused, Map<String, Object> info) {
+      if (!arguments.isEmpty()) {
+        arguments.push(IncidentCommandNames.current(arguments.pop()));
+      }
+      return false;
+    }
+  }
+}

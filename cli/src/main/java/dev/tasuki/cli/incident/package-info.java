@@ -1,0 +1,5 @@
+/** Commands for incidents and drills. */
+@NullMarked
+package dev.tasuki.cli.incident;
+
+import org.jspecify.annotations.NullMarked;

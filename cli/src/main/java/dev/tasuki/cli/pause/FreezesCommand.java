@@ -1,0 +1,84 @@
+package dev.tasuki.cli.pause;
+
+import dev.tasuki.cli.Api;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.Output;
+import dev.tasuki.cli.ServerCommand;
+import dev.tasuki.cli.TextTable;
+import dev.tasuki.protocol.api.FreezeView;
+import dev.tasuki.protocol.api.SwitchesAnswer;
+import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.runs.view.TerminalText;
+import picocli.CommandLine.Command;
+
+@Command(
+    name = "freezes",
+    description = "Lists pauses and change freezes.",
+    subcommands = {FreezeDeclareCommand.class, FreezeLiftCommand.class})
+public final class FreezesCommand extends ServerCommand {
+  @Override
+  public ExitCode execute() {
+    Api.Reply<SwitchesAnswer> reply = api().get("switches", SwitchesAnswer.class);
+    terminal().print(output == Output.json ? reply.json() + "\n" : told(reply.value()));
+    return ExitCode.DONE;
+  }
+
+  private String told(SwitchesAnswer answer) {
+    StringBuilder text = new StringBuilder();
+    if (answer.lost()) {
+      text.append(text("freezes.lost")).append('\n');
+    }
+    if (answer.paused().isEmpty()) {
+      text.append(text("freezes.none")).append('\n');
+    } else {
+      text.append(paused(answer));
+    }
+    return text.append(answer.freezes().isEmpty() ? "" : "\n" + frozen(answer)).toString();
+  }
+
+  private String paused(SwitchesAnswer answer) {
+    TextTable listing = table("freezes.head");
+    for (Pause pause : answer.paused()) {
+      listing.row(
+          what(pause),
+          TerminalText.line(pause.by()),
+          time(pause.since()),
+          TerminalText.line(pause.reason()),
+          next(pause));
+    }
+    return listing.text();
+  }
+
+  private String frozen(SwitchesAnswer answer) {
+    TextTable listing = table("freezes.calendar");
+    for (FreezeView freeze : answer.freezes()) {
+      listing.row(
+          freeze.name(),
+          text(freeze.on() ? "freezes.on" : "freezes.off"),
+          freeze.places().isEmpty()
+              ? text("freezes.everywhere")
+              : TerminalText.line(String.join(", ", freeze.places())),
+          TerminalText.line(freeze.when()),
+          TerminalText.line(freeze.by().orElse("tasuki.yml")),
+          freeze.approvers().isEmpty()
+              ? "-"
+              : TerminalText.line(String.join(", ", freeze.approvers())),
+          TerminalText.line(freeze.reason()));
+    }
+    return listing.text();
+  }
+
+  private String what(Pause pause) {
+    return pause.scope() == SwitchScope.EVERYTHING
+        ? text("freezes.everything")
+        : TerminalText.line(pause.name());
+  }
+
+  private String next(Pause pause) {
+    String command = "./" + TerminalText.line(pause.resume());
+    return pause.resumedBy().isEmpty()
+        ? command
+        : text("freezes.half", command, TerminalText.line(String.join(", ", pause.resumedBy())));
+  }
+}

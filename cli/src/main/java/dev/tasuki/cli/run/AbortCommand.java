@@ -1,0 +1,52 @@
+package dev.tasuki.cli.run;
+
+import dev.tasuki.cli.Api;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.protocol.api.CommandRequest;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunView.Held;
+import java.util.UUID;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "abort", description = "Stops a run, whether or not it is held.")
+public final class AbortCommand extends HeldStepCommand {
+  @Option(names = "--undo", description = "Rolls back the changes first, where possible.")
+  boolean undo;
+
+  @Option(names = "--leave", description = "Keeps the changes and lists the cleanup items.")
+  boolean leave;
+
+  @Override
+  WayOn wayOn() {
+    return WayOn.ABORT;
+  }
+
+  @Override
+  public ExitCode execute() {
+    if (reason.isBlank()) {
+      throw wrongUsage("reason.missing", "abort");
+    }
+    if (undo && leave) {
+      throw wrongUsage("abort.both");
+    }
+    Api api = api();
+    RunPage page = page(api);
+    if (!page.view().changes().isEmpty() && !undo && !leave) {
+      throw wrongUsage("abort.which", page.view().changes().size());
+    }
+    String path = "";
+    int revision = 0;
+    if (step != null) {
+      Held held = held(page);
+      path = held.path();
+      revision = held.revision();
+    }
+    return send(
+        api,
+        page.view().id(),
+        new CommandRequest(
+            path, revision, WayOn.ABORT, undo, reason, UUID.randomUUID().toString()));
+  }
+}

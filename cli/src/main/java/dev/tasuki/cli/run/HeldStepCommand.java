@@ -1,0 +1,90 @@
+package dev.tasuki.cli.run;
+
+import dev.tasuki.cli.Api;
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.protocol.api.CommandRequest;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunView.Held;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A way on for a held step. */
+abstract class HeldStepCommand extends OneRunCommand {
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "STEP",
+      description = "Path of the held step. Optional if only one is held.")
+  @Nullable String step;
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "The reason, recorded with the run.")
+  String reason = "";
+
+  abstract WayOn wayOn();
+
+  @Override
+  public ExitCode execute() {
+    if (wayOn() != WayOn.RETRY && reason.isBlank()) {
+      throw wrongUsage("reason.missing", wayOn().word());
+    }
+    Api api = api();
+    RunPage page = page(api);
+    return send(api, page.view().id(), request(page));
+  }
+
+  CommandRequest request(RunPage page) {
+    Held held = held(page);
+    return request(held.path(), held.revision(), proof(held));
+  }
+
+  final CommandRequest request(String path, int revision, String proof) {
+    return new CommandRequest(
+        path, revision, wayOn(), false, reason, UUID.randomUUID().toString(), fields(), proof);
+  }
+
+  /** What is filled in. */
+  SortedMap<String, Object> fields() {
+    return new TreeMap<>();
+  }
+
+  /** Where it can be seen; empty for nothing. */
+  String proof(Held held) {
+    return "";
+  }
+
+  final Held held(RunPage page) {
+    List<Held> all = page.view().held();
+    if (step != null) {
+      String wanted = step;
+      return all.stream()
+          .filter(held -> held.path().equals(wanted))
+          .findFirst()
+          .orElseThrow(() -> new CliException(ExitCode.NO, text("held.not", wanted, names(all))));
+    }
+    if (all.size() == 1) {
+      return all.getFirst();
+    }
+    throw all.isEmpty()
+        ? new CliException(ExitCode.NO, text("held.none", page.view().state().word()))
+        : wrongUsage("held.many", names(all));
+  }
+
+  private static String names(List<Held> all) {
+    return all.isEmpty() ? "-" : String.join(", ", all.stream().map(Held::path).toList());
+  }
+
+  final ExitCode send(Api api, String id, CommandRequest request) {
+    return order(api, "runs/" + Api.encoded(id) + "/commands", request);
+  }
+}

@@ -1,0 +1,16 @@
+package dev.tasuki.cli.run;
+
+import dev.tasuki.cli.Api;
+import dev.tasuki.cli.ServerCommand;
+import dev.tasuki.protocol.api.RunPage;
+import picocli.CommandLine.Parameters;
+
+/** A command about the run that its first parameter names. */
+abstract class OneRunCommand extends ServerCommand {
+  @Parameters(paramLabel = "RUN", description = "Id of the run, or a unique prefix of its hash.")
+  String run = "";
+
+  final RunPage page(Api api) {
+    return api.get("runs/" + Api.encoded(run), RunPage.class).value();
+  }
+}

@@ -1,0 +1,133 @@
+package dev.tasuki.cli.run;
+
+import dev.tasuki.cli.IndentedText;
+import dev.tasuki.cli.author.StepText;
+import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.type.DurationText;
+import java.util.LinkedHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * A plan for users: where first, then what would change; or, whole, every step and who may pass the
+ * gates.
+ */
+final class PlanText {
+  private final Messages texts;
+  private final IndentedText text;
+
+  PlanText(Messages texts, boolean color) {
+    this.texts = texts;
+    this.text = new IndentedText(color);
+  }
+
+  /** For the person who is about to start it. */
+  String of(PlanAnswer plan) {
+    where(plan);
+    text.head(texts.text(plan.changes().isEmpty() ? "plan.nothing" : "plan.changes"));
+    plan.changes().forEach(this::change);
+    gates(plan);
+    open(plan);
+    return text.toString();
+  }
+
+  /** All that is known. */
+  String whole(PlanAnswer plan) {
+    where(plan);
+    text.head(texts.text("describe.steps"));
+    new StepText(texts, text).write(plan.steps(), 1);
+    if (plan.changes().isEmpty()) {
+      text.head(texts.text("plan.nothing"));
+    }
+    gates(plan);
+    open(plan);
+    return text.toString();
+  }
+
+  private void where(PlanAnswer plan) {
+    Target target = plan.target();
+    text.head(
+        target.isPlace()
+            ? texts.text(
+                "plan.where",
+                clean(target.environment()),
+                clean(target.kind()),
+                clean(target.name()))
+            : texts.text("plan.nowhere"));
+    text.line(1, texts.text("plan.what", clean(plan.runbook()), clean(plan.title())));
+    plan.parameters()
+        .forEach((name, value) -> text.line(1, clean(name) + " = " + clean(String.valueOf(value))));
+  }
+
+  private void open(PlanAnswer plan) {
+    if (!plan.open().isEmpty()) {
+      text.head(texts.text("start.open"));
+      plan.open().forEach(open -> text.line(1, clean(open)));
+    }
+  }
+
+  private void gates(PlanAnswer plan) {
+    if (!plan.gates().isEmpty()) {
+      text.head(texts.text("plan.gates"));
+      plan.gates().forEach(this::gate);
+    }
+  }
+
+  private void gate(PlanAnswer.Question gate) {
+    text.line(
+        1,
+        texts.text(
+            "plan.gate",
+            clean(gate.step()),
+            clean(gate.ask()),
+            clean(gate.risk()),
+            clean(gate.target())));
+    if (gate.nobody().isPresent()) {
+      text.line(2, texts.text("plan.nobody", clean(gate.nobody().get())));
+      return;
+    }
+    gate.approvals().stream()
+        .collect(Collectors.groupingBy(groups -> groups, LinkedHashMap::new, Collectors.counting()))
+        .forEach(
+            (groups, number) ->
+                text.line(
+                    2, texts.text("plan.approvals", number, clean(String.join(", ", groups)))));
+    text.line(
+        2,
+        gate.people().isEmpty()
+            ? texts.text("plan.nobodyElse")
+            : texts.text("plan.people", clean(String.join(", ", gate.people()))));
+    if (!gate.forms().isEmpty()) {
+      text.line(2, texts.text("plan.forms", clean(String.join(", ", gate.forms()))));
+    }
+    gate.expires()
+        .ifPresent(
+            expires -> text.line(2, texts.text("plan.expires", DurationText.write(expires))));
+  }
+
+  private void change(PlanAnswer.Change change) {
+    String title = change.title().isEmpty() ? "" : ": " + clean(change.title());
+    text.line(
+        1,
+        clean(change.step())
+            + title
+            + " ["
+            + clean(change.action())
+            + ", "
+            + clean(change.risk())
+            + "]");
+    text.line(
+        2,
+        change
+            .gate()
+            .map(gate -> texts.text("describe.gate", clean(gate)))
+            .orElseGet(() -> texts.text("plan.unasked")));
+    text.line(2, texts.text("describe.undo", clean(change.undoText().in(texts.language()))));
+  }
+
+  private static String clean(String outside) {
+    return TerminalText.line(outside);
+  }
+}

@@ -1,0 +1,140 @@
+package dev.tasuki.cli.run;
+
+import dev.tasuki.cli.Api;
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.Output;
+import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.view.TerminalText;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "start",
+    description = {
+      "Starts a run.",
+      "In execute mode, it first shows the plan and asks for confirmation."
+    })
+public final class StartCommand extends NewRunCommand {
+  private static final String EXECUTE = "execute";
+  private static final List<String> MODES = List.of("diagnose", "dry-run", EXECUTE);
+  private static final String PRODUCTION = "production";
+
+  @Option(
+      names = "--mode",
+      paramLabel = "MODE",
+      description = "dry-run (default), diagnose or execute.")
+  String mode = "dry-run";
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "The reason, recorded with the run.")
+  @Nullable String reason;
+
+  @Option(
+      names = "--incident",
+      paramLabel = "ID",
+      description = "The incident that the run and its child runs belong to.")
+  @Nullable String incident;
+
+  @Option(names = "--drill", description = "Marks the run as a drill. Runbooks can read this.")
+  boolean drill;
+
+  @Option(names = "--watch", description = "Shows the run until it ends.")
+  boolean watch;
+
+  @Option(
+      names = "--yes",
+      description = "Executes without confirmation. Required without a terminal.")
+  boolean yes;
+
+  @Override
+  public ExitCode execute() {
+    if (!MODES.contains(mode)) {
+      throw wrongUsage("start.mode", mode);
+    }
+    boolean executes = mode.equals(EXECUTE);
+    if (executes && !yes && !terminal().interactive()) {
+      throw wrongUsage("start.yes");
+    }
+    Api api = api();
+    StartRequest request = request(Optional.ofNullable(target), Optional.empty());
+    if (executes) {
+      PlanAnswer plan = api.post("plans", request, PlanAnswer.class).value();
+      show(plan);
+      if (!yes) {
+        confirm(plan.target());
+      }
+      request =
+          request(
+              Optional.of(plan.target()).filter(Target::isPlace).map(Target::name),
+              Optional.of(plan.definitionDigest()));
+    }
+    Api.Reply<StartAnswer> reply = api.post("runs", request, StartAnswer.class);
+    StartAnswer answer = reply.value();
+    if (output == Output.json) {
+      terminal().print(reply.json() + "\n");
+    } else {
+      terminal().print(told(answer));
+    }
+    return watch
+        ? new RunWatch(api, terminal(), output, messages()).untilOver(answer.id())
+        : ExitCode.DONE;
+  }
+
+  private StartRequest request(Optional<String> where, Optional<String> definition) {
+    return new StartRequest(
+        runbook,
+        where,
+        new TreeMap<>(parameters),
+        Optional.of(mode),
+        Optional.ofNullable(reason),
+        definition,
+        Optional.ofNullable(incident),
+        drill ? Optional.of(true) : Optional.empty());
+  }
+
+  /** Beside JSON the plan is for the person only. */
+  private void show(PlanAnswer plan) {
+    String text = new PlanText(messages(), terminal().color()).of(plan);
+    if (output == Output.json) {
+      terminal().complain(text.stripTrailing());
+    } else {
+      terminal().print(text);
+    }
+  }
+
+  /** In production a yes is too quick: the name says that the person knows where. */
+  private void confirm(Target where) {
+    boolean named = where.isPlace() && where.environment().equals(PRODUCTION);
+    String question =
+        named
+            ? text("start.confirm.name", where.kind(), where.name())
+            : text("start.confirm.yes", runbook);
+    String wanted = named ? where.name() : "yes";
+    String typed = terminal().ask().apply(question).map(String::strip).orElse("");
+    if (!typed.equals(wanted)) {
+      throw new CliException(ExitCode.NO, text("start.unconfirmed", wanted));
+    }
+  }
+
+  private String told(StartAnswer answer) {
+    StringBuilder text = new StringBuilder();
+    text.append(text(answer.joined() ? "start.joined" : "start.started", answer.id(), mode));
+    text.append('\n').append(text("links", answer.links().temporal())).append('\n');
+    if (!answer.open().isEmpty()) {
+      text.append(text("start.open")).append('\n');
+      answer.open().forEach(line -> text.append("  ").append(TerminalText.line(line)).append('\n'));
+    }
+    text.append(text("start.next", answer.id())).append('\n');
+    return text.toString();
+  }
+}

@@ -1,0 +1,41 @@
+package dev.tasuki.cli.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.cli.Tasuki;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.values.message.Messages;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+
+/** The last line of {@code tasuki doctor}. */
+final class DoctorTextTest {
+  private static final Diagnosis GOOD = Diagnosis.good("temporal", "answers");
+  private static final Diagnosis UNKNOWN =
+      Diagnosis.unknown("accounts.prod.change", "IAM did not answer", "run this again");
+
+  private static String write(Diagnosis... found) {
+    return new DoctorText(Messages.of(Tasuki.class, Locale.ENGLISH))
+        .write(Path.of("tasuki.yml"), List.of(found));
+  }
+
+  @Test
+  void whatTheConfigurationLeavesOutIsNoReasonForDoubt() {
+    assertThat(write(GOOD, Diagnosis.leftOut("slack", "not configured")))
+        .endsWith("No problems found.\n");
+  }
+
+  @Test
+  void aCheckWithoutAnAnswerIsNotCalledWell() {
+    assertThat(write(GOOD, UNKNOWN))
+        .endsWith("No problems were found, but 1 item could not be checked.\n");
+  }
+
+  @Test
+  void whatIsWrongComesBeforeWhatIsUnknown() {
+    assertThat(write(UNKNOWN, Diagnosis.degraded("clusters.a", "lacks rights", "give them")))
+        .endsWith("1 problem found.\n");
+  }
+}

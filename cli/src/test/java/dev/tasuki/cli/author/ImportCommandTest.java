@@ -1,0 +1,129 @@
+package dev.tasuki.cli.author;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.cli.CommandRun;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ImportCommandTest {
+  private static final Path SAMPLES = Path.of("src/test/resources/import");
+
+  @TempDir Path folder;
+
+  private CommandRun run(Path file, String... more) {
+    Stream<String> command =
+        Stream.of("import", file.toString(), "--id=draft", "--folder=" + folder);
+    return CommandRun.of(Map.of(), Stream.concat(command, Stream.of(more)).toArray(String[]::new));
+  }
+
+  private String draft() throws IOException {
+    return Files.readString(folder.resolve("draft.yaml"));
+  }
+
+  private static Path expected(String sample) {
+    return SAMPLES.resolve(sample.replaceFirst("\\..*", ".draft"));
+  }
+
+  /** {@code -Dtasuki.write-docs=true} writes the expected drafts anew. */
+  @ParameterizedTest
+  @ValueSource(strings = {"node.md", "database.md", "resize.yaml"})
+  void aDocumentBecomesItsDraftWhichChecksAndIsFormatted(String sample) throws IOException {
+    CommandRun run = run(SAMPLES.resolve(sample));
+    assertThat(run.code).as(run.out + run.err).isZero();
+    if (Boolean.getBoolean("tasuki.write-docs")) {
+      Files.writeString(expected(sample), draft());
+    }
+    assertThat(draft()).isEqualTo(Files.readString(expected(sample)));
+    assertThat(CommandRun.of(Map.of(), "check", folder.toString()).out).doesNotContain("TSK");
+    assertThat(CommandRun.of(Map.of(), "fmt", "--check", folder.toString()).code).isZero();
+    assertThat(run.out.lines().filter(line -> line.matches(".*draft\\.yaml:\\d+: .*")))
+        .hasSameSizeAs(draft().lines().filter(line -> line.contains("# TODO: ")).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "windows-31j,false",
+    "EUC-JP,false",
+    "ISO-2022-JP,false",
+    "UTF-8,true",
+    "UTF-16LE,true"
+  })
+  void aJapaneseDocumentOfWindowsGivesTheSameDraft(String encoding, boolean marked)
+      throws IOException {
+    String text = (marked ? "\uFEFF" : "") + Files.readString(SAMPLES.resolve("database.md"));
+    Path file = folder.resolve("database.md");
+    Files.writeString(file, text.replace("\n", "\r\n"), Charset.forName(encoding));
+    assertThat(run(file).code).isZero();
+    assertThat(draft()).isEqualTo(Files.readString(expected("database.md")));
+  }
+
+  @Test
+  void anEncodingThatCannotBeRecognizedHasToBeNamed() throws IOException {
+    Path file = folder.resolve("a.md");
+    Files.writeString(file, "# Rétablir\n\n    kubectl get nodes\n", StandardCharsets.ISO_8859_1);
+    assertThat(run(file).err).contains("--encoding");
+    assertThat(run(file, "--encoding=latin-99").code).isEqualTo(2);
+    assertThat(run(file, "--encoding=windows-1252").code).isZero();
+    assertThat(draft()).contains("title: Rétablir");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a.md   | Only words.                                  | no commands and no steps
+          a.json | {"schemaVersion": "2.2", "mainSteps": []}    | its schemaVersion is "2.2"
+          a.json | {"schemaVersion": "0.3",                     | line 1:
+          a.yaml | [1, 2]                                       | expected an Automation document
+          a.yaml | "schemaVersion: 0.3~mainSteps: [a]"          | needs a name
+          a.yaml | "schemaVersion: 0.3~mainSteps: [{name: a, nextStep: b}]" | the step "b", which it does not have
+          """)
+  void whatCannotBeImportedIsSaidAndNothingIsWritten(String name, String text, String said)
+      throws IOException {
+    String content = text.replaceAll("^\"|\"$", "").replace('~', '\n');
+    CommandRun run = run(Files.writeString(folder.resolve(name), content));
+    assertThat(run.code).isEqualTo(1);
+    assertThat(run.err).contains(said);
+    assertThat(folder.resolve("draft.yaml")).doesNotExist();
+  }
+
+  @Test
+  void aFileThatIsThereIsKept() throws IOException {
+    Files.writeString(folder.resolve("draft.yaml"), "mine");
+    assertThat(run(SAMPLES.resolve("node.md")).err).contains("already exists");
+    assertThat(draft()).isEqualTo("mine");
+  }
+
+  @Test
+  void theIdIsMadeOfTheNameOfTheFile() throws IOException {
+    Path file = Files.writeString(folder.resolve("01_KubeAPIDown.md"), "    kubectl get nodes\n");
+    CommandRun.of(Map.of(), "import", file.toString(), "--owner=@dba", "--folder=" + folder);
+    assertThat(folder.resolve("kube-api-down.yaml")).content().contains("owner: \"@dba\"");
+  }
+
+  @Test
+  void theManualShowsWhatComesOut() throws IOException {
+    Pattern block = Pattern.compile("(?sm)^````\\w+\\n(.*?)^````$");
+    var blocks =
+        block
+            .matcher(Files.readString(Path.of("../docs/write/import.md")))
+            .results()
+            .map(one -> one.group(1))
+            .toList();
+    run(Files.writeString(folder.resolve("restart.md"), blocks.getFirst()));
+    assertThat(draft()).contains(blocks.get(1));
+  }
+}

@@ -1,8 +1,0 @@
-package dev.tasuki.configuration;
-
-/**
- * Where a secret is, never what it is: {@code env:NAME} or {@code file:/path}.
- *
- * @param text as written
- */
-public record SecretReference(String text) {}

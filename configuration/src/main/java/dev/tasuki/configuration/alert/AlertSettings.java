@@ -1,0 +1,83 @@
+package dev.tasuki.configuration.alert;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.SecretReference;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What an integration has beside its tokens and targets.
+ *
+ * @param tokenHeader holds the token, in place of {@code Authorization}
+ * @param topics ARNs of the SNS topics that may send
+ * @param snsEndpoint replaces AWS's own, for fakes
+ * @param content the source that reads the messages of a topic or queue; absent for AWS's own
+ * @param mapping field of an alert, or {@code labels.NAME} → CEL expression
+ * @param window equal events within this time are one failure
+ * @param criticalReserve runs an hour that critical alerts may start beyond {@code runs-per-hour}
+ */
+public record AlertSettings(
+    Optional<String> tokenHeader,
+    Optional<Hmac> hmac,
+    List<String> topics,
+    boolean allowSha1,
+    Optional<String> snsEndpoint,
+    Optional<SqsQueue> queue,
+    Optional<String> content,
+    SortedMap<String, String> mapping,
+    Optional<Duration> window,
+    int criticalReserve) {
+  /** What an integration's {@code source} can be. The starter has a class for each. */
+  public static final List<String> SOURCES =
+      List.of(
+          "alertmanager",
+          "grafana",
+          "sns",
+          "sqs",
+          "eventbridge",
+          "guardduty",
+          "health",
+          "falco",
+          "datadog",
+          "pagerduty",
+          "generic");
+
+  /** What the expressions of a mapping see. */
+  public static final List<String> MAPPING_VARIABLES = List.of("body", "item", "headers");
+
+  public static final AlertSettings NONE =
+      new AlertSettings(
+          Optional.empty(),
+          Optional.empty(),
+          List.of(),
+          false,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          new TreeMap<>(),
+          Optional.empty(),
+          0);
+
+  public AlertSettings {
+    topics = List.copyOf(topics);
+    mapping = TasukiConfiguration.sorted(mapping);
+  }
+
+  /** Posts are signed with one of these secrets. */
+  public record Hmac(HmacForm form, List<SecretReference> secrets) {
+    public Hmac {
+      secrets = List.copyOf(secrets);
+    }
+  }
+
+  /**
+   * A queue that workers read.
+   *
+   * @param account configured name of the account whose workers and credentials read it
+   * @param starter base URL at which they reach the starter; absent for {@code links.starter}
+   */
+  public record SqsQueue(String url, String account, Optional<String> starter) {}
+}

@@ -1,0 +1,226 @@
+package dev.tasuki.configuration.incident;
+
+import dev.tasuki.configuration.Binder;
+import dev.tasuki.configuration.CrossReferences.Kind;
+import dev.tasuki.configuration.TasukiConfiguration.Group;
+import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.incident.IncidentSettings.SummaryModel;
+import dev.tasuki.incidents.rule.CalendarDays;
+import dev.tasuki.incidents.rule.IncidentRules;
+import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.incidents.rule.NotificationRule;
+import dev.tasuki.incidents.rule.PagingMethod;
+import dev.tasuki.incidents.rule.ReviewKind;
+import dev.tasuki.incidents.rule.SeverityRule;
+import dev.tasuki.values.yaml.YamlNode.Entry;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/**
+ * Reads {@code severities}, {@code incidents} and {@code drills}: what differs from the shipped
+ * rules.
+ */
+public final class IncidentsReader {
+  private static final String ROTA = "incident";
+  private static final String NEVER = "never";
+  private static final Duration SHORTEST = Duration.ofMinutes(1);
+  private static final Duration LONGEST = Duration.ofDays(365);
+  private static final ValueForm<String> WAY =
+      ValueForm.oneOf(
+          Arrays.stream(PagingMethod.values()).map(PagingMethod::word).toList(),
+          "paging method",
+          "ways");
+  private static final ValueForm<String> REVIEW =
+      ValueForm.oneOf(
+          Arrays.stream(ReviewKind.values()).map(ReviewKind::word).toList(),
+          "kind of review",
+          "kinds");
+  private static final ValueForm<String> DAY_ONE =
+      ValueForm.oneOf(List.of("known", "next"), "first day of a period", "kinds");
+  private static final ValueForm<String> CALLED =
+      (who, in) -> (who.text().startsWith("@") ? Kind.APPROVER : Kind.MEMBER).read(who, in);
+
+  private static final ValueForm<String> PREFIX =
+      ValueForm.matching(
+          "[a-z][-a-z0-9]{0,19}", "beginning of a channel's name", "write one such as \"inc\"");
+
+  private IncidentsReader() {}
+
+  public static IncidentSettings incidents(
+      Binder root, People people, SortedSet<String> drillTargets) {
+    IncidentRules shipped =
+        Optional.ofNullable(people.duty().get(ROTA))
+            .map(rota -> IncidentRules.calling(List.of(rota.group()), List.of(rota.backupGroup())))
+            .orElse(IncidentRules.DEFAULT);
+    SortedMap<IncidentSeverity, SeverityRule> rows =
+        root.section("severities", in -> severities(in, shipped));
+    Optional<String> organisers = root.section("drills", in -> in.value("organisers", Kind.GROUP));
+    return root.section(
+        "incidents",
+        in ->
+            new IncidentSettings(
+                new IncidentRules(
+                    rows,
+                    reporting(in, shipped.reporting()),
+                    in.value("csirt", Kind.GROUP)
+                        .or(
+                            () ->
+                                Optional.ofNullable(people.groups().get("@csirt"))
+                                    .map(Group::name)),
+                    duration(in, "silent-commander").orElse(shipped.silentCommander()),
+                    duration(in, "longest-command").orElse(shipped.longestCommand())),
+                drillTargets,
+                organisers,
+                in.optional("summary-model", IncidentsReader::model),
+                in.value("tickets", ValueForms.name("a project")),
+                in.value("pager", ValueForms.name("a service")),
+                in.value("channel-prefix", PREFIX)
+                    .orElse(IncidentSettings.DEFAULT.channelPrefix())));
+  }
+
+  private static SortedMap<IncidentSeverity, SeverityRule> severities(
+      Binder in, IncidentRules shipped) {
+    SortedMap<IncidentSeverity, SeverityRule> rows = new TreeMap<>();
+    for (IncidentSeverity severity : IncidentSeverity.values()) {
+      String key = severity.word().toLowerCase(Locale.ROOT);
+      rows.put(severity, in.section(key, row -> row(row, severity, shipped.of(severity))));
+    }
+    return rows;
+  }
+
+  private static SeverityRule row(Binder in, IncidentSeverity severity, SeverityRule shipped) {
+    String page = in.renamed("page", "call");
+    in.refuseEmpty(page, "nobody is paged", "name at least one, such as [\"@owner\"]");
+    in.refuseEmpty("by", "no paging method is given", "name at least one, such as [slack]");
+    Optional<Duration> raiseAfter = orNever(in, "raise-after", shipped.raiseAfter());
+    if (severity == IncidentSeverity.SEV1 && raiseAfter.isPresent()) {
+      in.refuse("raise-after", "no severity is above sev1", "remove it");
+    }
+    return new SeverityRule(
+        in.has(page) ? in.values(page, CALLED) : shipped.call(),
+        in.has("then") ? in.values("then", CALLED) : shipped.then(),
+        in.has("by")
+            ? in.values("by", WAY).stream()
+                .distinct()
+                .map(way -> PagingMethod.valueOf(upper(way)))
+                .toList()
+            : shipped.by(),
+        orNever(in, "answer-within", shipped.answerWithin()),
+        orNever(in, in.renamed("status-update-every", "news-every"), shipped.newsEvery()),
+        orNever(
+            in,
+            in.renamed("customer-update-every", "outside-news-every"),
+            shipped.outsideNewsEvery()),
+        raiseAfter,
+        in.value("review", REVIEW)
+            .map(kind -> ReviewKind.valueOf(upper(kind)))
+            .orElse(shipped.review()),
+        in.yaml()
+            .whole("review-within-days", 1, 60)
+            .map(Long::intValue)
+            .orElse(shipped.reviewWithinDays()));
+  }
+
+  private static String upper(String word) {
+    return word.toUpperCase(Locale.ROOT);
+  }
+
+  private static List<NotificationRule> reporting(Binder in, List<NotificationRule> shipped) {
+    SortedMap<String, NotificationRule> duties = new TreeMap<>();
+    shipped.forEach(duty -> duties.put(duty.name(), duty));
+    for (Entry entry : in.yaml().entries("reporting")) {
+      String name =
+          ValueForms.name("a regulatory notification").read(entry.key(), in).orElse(entry.name());
+      Optional<NotificationRule> before = Optional.ofNullable(duties.remove(name));
+      if (before.isEmpty()
+          || !(entry.value() instanceof Scalar word && word.text().equals(NEVER))) {
+        in.bind(
+                entry.value(),
+                "the regulatory notification " + name,
+                duty -> duty(name, duty, before))
+            .ifPresent(duty -> duties.put(name, duty));
+      }
+    }
+    return List.copyOf(duties.values());
+  }
+
+  private static NotificationRule duty(String name, Binder in, Optional<NotificationRule> shipped) {
+    if (shipped.isEmpty()) {
+      List.of("trigger", "recipient", "within").forEach(in.yaml()::require);
+    }
+    Optional<String> recipient = in.yaml().text("recipient");
+    Duration within =
+        duration(in, "within").or(() -> shipped.map(NotificationRule::within)).orElse(LONGEST);
+    return new NotificationRule(
+        name,
+        in.value("trigger", ValueForms.name("a trigger"))
+            .or(() -> shipped.map(NotificationRule::trigger))
+            .orElse(""),
+        recipient.or(() -> shipped.map(NotificationRule::recipient)).orElse(""),
+        in.yaml()
+            .text("recipient-ja")
+            .or(() -> recipient)
+            .or(() -> shipped.map(NotificationRule::recipientJa))
+            .orElse(""),
+        within,
+        in.value("owner", Kind.GROUP).orElse(""),
+        calendar(in, shipped.flatMap(NotificationRule::calendar)));
+  }
+
+  /** A period in hours is elapsed time, also where it replaces a shipped one in calendar days. */
+  private static Optional<CalendarDays> calendar(Binder in, Optional<CalendarDays> shipped) {
+    Optional<ZoneId> zone = in.value("zone", ValueForms.ZONE);
+    Optional<Boolean> knownIsDayOne = in.value("day-one", DAY_ONE).map("known"::equals);
+    boolean inDays =
+        in.yaml()
+            .find("within")
+            .map(within -> within instanceof Scalar word && word.text().matches("[0-9]+d"))
+            .orElse(shipped.isPresent());
+    if (!inDays && (zone.isPresent() || knownIsDayOne.isPresent())) {
+      in.refuse(
+          zone.isPresent() ? "zone" : "day-one",
+          "calendar days need a period in days",
+          "write one such as within: 30d, or remove zone and day-one");
+    } else if (knownIsDayOne.isPresent() && shipped.isEmpty()) {
+      in.yaml().require("zone");
+    }
+    boolean first = knownIsDayOne.or(() -> shipped.map(CalendarDays::knownIsDayOne)).orElse(true);
+    return zone.or(() -> shipped.map(CalendarDays::zone))
+        .filter(_ -> inDays)
+        .map(it -> new CalendarDays(it, first));
+  }
+
+  private static SummaryModel model(Binder in) {
+    return new SummaryModel(
+        in.required("api", ValueForms::baseUrl).orElse(""),
+        in.yaml().requireText("name").orElse(""),
+        in.value("token", ValueForms.secret("token")));
+  }
+
+  private static Optional<Duration> orNever(Binder in, String key, Optional<Duration> shipped) {
+    if (!in.has(key)) {
+      return shipped;
+    }
+    return in.yaml().find(key).orElseThrow() instanceof Scalar word && word.text().equals(NEVER)
+        ? Optional.empty()
+        : duration(in, key);
+  }
+
+  private static Optional<Duration> duration(Binder in, String key) {
+    Optional<Duration> duration = in.yaml().duration(key);
+    if (duration.filter(d -> d.compareTo(SHORTEST) < 0 || d.compareTo(LONGEST) > 0).isPresent()) {
+      in.refuse(key, "%s is out of bounds".formatted(key), "write a duration from 1m to 365d");
+    }
+    return duration;
+  }
+}

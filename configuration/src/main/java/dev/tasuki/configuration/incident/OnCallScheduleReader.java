@@ -1,0 +1,201 @@
+package dev.tasuki.configuration.incident;
+
+import dev.tasuki.configuration.Binder;
+import dev.tasuki.configuration.CrossReferences.Kind;
+import dev.tasuki.configuration.TasukiConfiguration.Group;
+import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.incident.OnCallSchedule.Swap;
+import dev.tasuki.configuration.incident.OnCallSchedule.Term;
+import dev.tasuki.configuration.policy.FreezesReader;
+import dev.tasuki.configuration.policy.MembersReader;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.problem.Problem;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.temporal.TemporalAdjusters;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Reads one schedule of {@code people.on-call}, and warns of gaps and of consecutive terms. */
+public final class OnCallScheduleReader {
+  private static final List<DayOfWeek> WEEKDAYS = List.of(DayOfWeek.values()).subList(0, 5);
+  private static final int TERM_MONTHS = 6;
+  private static final int LONGEST_TERM_YEARS = 5;
+
+  /** A shorter rest between two terms is none. */
+  private static final int REST_DAYS = 28;
+
+  /** An on-call schedule with the two groups that it makes. */
+  public record Read(OnCallSchedule rota, List<Group> groups) {}
+
+  private record Written(Term term, Place place) {}
+
+  private OnCallScheduleReader() {}
+
+  public static Read rota(String name, Binder in, ZoneId zone) {
+    String leader = in.required("leader", Kind.MEMBER).orElse("");
+    in.refuseEmpty("days", "the on-call schedule has no day", "name at least one, such as [mon]");
+    List<DayOfWeek> days = in.has("days") ? in.values("days", FreezesReader::day) : WEEKDAYS;
+    in.yaml().require("terms");
+    List<Written> terms =
+        in.list("terms", "a term", term -> term(term, leader, days)).stream()
+            .flatMap(Optional::stream)
+            .toList();
+    Set<LocalDate> swapped = new TreeSet<>();
+    OnCallSchedule rota =
+        new OnCallSchedule(
+            name,
+            leader,
+            in.value("zone", ValueForms.ZONE).orElse(zone),
+            in.value(
+                    "changes-at",
+                    ValueForm.time(LocalTime::parse, "time of day", "write one such as \"09:00\""))
+                .orElse(LocalTime.of(9, 0)),
+            days,
+            terms.stream().map(Written::term).toList(),
+            in.list("swaps", "a swap", swap -> swap(swap, swapped)));
+    if (terms.size() == in.yaml().list("terms").size()) {
+      days.stream().distinct().forEach(day -> gaps(rota, day, in));
+    }
+    terms.forEach(term -> inARow(term, rota, in));
+    in.references().declare(Kind.GROUP, rota.group());
+    in.references().declare(Kind.GROUP, rota.backupGroup());
+    return new Read(
+        rota,
+        List.of(
+            new Group(
+                rota.group(),
+                rota.everybody(),
+                rota.backupGroup(),
+                in.value("pager", ValueForms.secret("pager")),
+                Optional.empty()),
+            new Group(
+                rota.backupGroup(),
+                rota.everybody(),
+                in.value("escalates-to", Kind.GROUP).orElse(""),
+                in.value("backup-pager", ValueForms.secret("backup-pager")),
+                Optional.empty())));
+  }
+
+  private static Optional<Written> term(Binder in, String leader, List<DayOfWeek> shifts) {
+    String who = in.required("who", Kind.MEMBER).orElse("");
+    if (who.equals(leader) && !who.isEmpty()) {
+      in.refuse(
+          "who",
+          "%s leads the on-call schedule, and also has a term in it".formatted(who),
+          "the leader is the backup for everyone; give the term to someone else");
+    }
+    List<DayOfWeek> days = in.requiredValues("days", FreezesReader::day);
+    in.refuseEmpty("days", "the term has no day", "name at least one, such as [mon]");
+    days.stream()
+        .filter(day -> !shifts.contains(day))
+        .forEach(
+            day ->
+                in.refuse(
+                    "days",
+                    "no shift of the on-call schedule begins on \"%s\""
+                        .formatted(FreezesReader.word(day)),
+                    "add the day to \"days\" of the on-call schedule"));
+    boolean second = in.yaml().bool("second").orElse(false);
+    Optional<LocalDate> end = in.value("until", MembersReader.DATE);
+    Optional<LocalDate> begin =
+        in.required("from", MembersReader.DATE).filter(from -> isNear(from, in));
+    if (begin.isEmpty()) {
+      return Optional.empty();
+    }
+    LocalDate from = begin.get();
+    LocalDate until = end.orElse(from.plusMonths(TERM_MONTHS));
+    if (!until.isAfter(from) || until.isAfter(from.plusYears(LONGEST_TERM_YEARS))) {
+      in.refuse(
+          "until",
+          "the term begins on %s and ends on %s".formatted(from, until),
+          "write a later day, at most 5 years later, or leave it out for half a year");
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Written(new Term(who, days, from, until, second), in.yaml().keyPlace("who")));
+  }
+
+  /** Gaps are sought day by day. */
+  private static boolean isNear(LocalDate from, Binder in) {
+    boolean near = from.getYear() >= 2000 && from.getYear() < 2200;
+    if (!near) {
+      in.refuse(
+          "from",
+          "the term begins in the year %d".formatted(from.getYear()),
+          "write one such as 2027-03-31");
+    }
+    return near;
+  }
+
+  private static Swap swap(Binder in, Set<LocalDate> swapped) {
+    Optional<LocalDate> day = in.required("day", MembersReader.DATE);
+    if (day.isPresent() && !swapped.add(day.get())) {
+      in.refuse("day", "%s is swapped twice".formatted(day.get()), "remove one of the two swaps");
+    }
+    return new Swap(day.orElse(LocalDate.MIN), in.required("who", Kind.MEMBER).orElse(""));
+  }
+
+  /** Terms are staggered, so each weekday is looked at from its own first term to its last. */
+  private static void gaps(OnCallSchedule rota, DayOfWeek day, Binder in) {
+    List<Term> terms =
+        rota.terms().stream().filter(term -> !term.second() && term.days().contains(day)).toList();
+    Place place = in.yaml().keyPlace("terms");
+    String word = FreezesReader.word(day);
+    String hint = "add a term; until then the secondary or the leader is paged";
+    if (terms.isEmpty()) {
+      warn(in, place, "nobody is ever primary on call on \"%s\"".formatted(word), hint);
+      return;
+    }
+    LocalDate until = Collections.max(terms.stream().map(Term::until).toList());
+    LocalDate first = Collections.min(terms.stream().map(Term::from).toList());
+    Optional<LocalDate> begun = Optional.empty();
+    for (LocalDate one = first.with(TemporalAdjusters.nextOrSame(day));
+        one.isBefore(until);
+        one = one.plusWeeks(1)) {
+      if (!rota.isGap(one)) {
+        continue;
+      }
+      LocalDate from = begun.orElse(one);
+      LocalDate next = one.plusWeeks(1);
+      begun = Optional.of(from).filter(_ -> rota.isGap(next) && next.isBefore(until));
+      if (begun.isEmpty()) {
+        warn(
+            in,
+            place,
+            "nobody is primary on call on \"%s\" from %s to %s".formatted(word, from, one),
+            hint);
+      }
+    }
+  }
+
+  private static void inARow(Written later, OnCallSchedule rota, Binder in) {
+    Term term = later.term();
+    rota.terms().stream()
+        .filter(earlier -> earlier.who().equals(term.who()))
+        .filter(earlier -> !earlier.until().isAfter(term.from()))
+        .filter(earlier -> earlier.until().plusDays(REST_DAYS).isAfter(term.from()))
+        .findFirst()
+        .ifPresent(
+            earlier ->
+                warn(
+                    in,
+                    later.place(),
+                    "%s has two terms in a row: from %s and from %s"
+                        .formatted(term.who(), earlier.from(), term.from()),
+                    "give one of them to somebody else"));
+  }
+
+  private static void warn(Binder in, Place place, String message, String hint) {
+    in.yaml()
+        .problems()
+        .add(Problem.warning(RunbookError.CONFIGURATION_INVALID, place, message).withHint(hint));
+  }
+}

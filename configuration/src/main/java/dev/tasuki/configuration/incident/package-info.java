@@ -1,0 +1,5 @@
+/** Incidents, on-call schedules and service tiers in tasuki.yml. */
+@NullMarked
+package dev.tasuki.configuration.incident;
+
+import org.jspecify.annotations.NullMarked;

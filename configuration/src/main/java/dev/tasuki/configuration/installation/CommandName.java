@@ -1,0 +1,25 @@
+package dev.tasuki.configuration.installation;
+
+import java.util.regex.Pattern;
+
+/**
+ * How users call the command where it is installed. All texts say {@code ./tasuki}, as in a
+ * checkout; the launcher tells what was typed by the system property {@code tasuki.command}.
+ */
+public final class CommandName {
+  private static final String WRITTEN = "./tasuki ";
+
+  /** What needs no quotes, in a shell or in JSON. */
+  private static final Pattern PLAIN = Pattern.compile("[\\w./-]+");
+
+  private CommandName() {}
+
+  /** The text with commands that can be typed here. */
+  public static String in(String text) {
+    return in(text, System.getProperty("tasuki.command", WRITTEN.strip()));
+  }
+
+  static String in(String text, String called) {
+    return text.replace(WRITTEN, (PLAIN.matcher(called).matches() ? called : "tasuki") + " ");
+  }
+}

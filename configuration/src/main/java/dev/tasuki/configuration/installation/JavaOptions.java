@@ -1,0 +1,31 @@
+package dev.tasuki.configuration.installation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The JVM's options that the operator sets: {@code JAVA_OPTS}, split at white space. They stand
+ * behind ours, so that theirs hold.
+ */
+public final class JavaOptions {
+  /** The JVM does not start with two of them. */
+  private static final Pattern COLLECTOR = Pattern.compile("-XX:\\+Use\\w+GC");
+
+  private JavaOptions() {}
+
+  /** Ours, then the operator's; without our garbage collector if they name another. */
+  public static List<String> of(List<String> ours, Map<String, String> environment) {
+    List<String> theirs =
+        Pattern.compile("\\s+")
+            .splitAsStream(environment.getOrDefault("JAVA_OPTS", ""))
+            .filter(option -> !option.isEmpty())
+            .toList();
+    boolean chosen = theirs.stream().anyMatch(COLLECTOR.asMatchPredicate());
+    return Stream.concat(
+            ours.stream().filter(option -> !chosen || !COLLECTOR.matcher(option).matches()),
+            theirs.stream())
+        .toList();
+  }
+}

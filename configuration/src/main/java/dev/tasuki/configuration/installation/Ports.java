@@ -1,0 +1,70 @@
+package dev.tasuki.configuration.installation;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Takes TCP ports of the loopback interface for processes that this JVM starts, until it ends. A
+ * port stays taken while nobody listens on it, so that a server that was killed finds it again: the
+ * UDP port of the same number, which no server of ours uses, is the mark that others see.
+ */
+public final class Ports {
+  /** Below those that systems give to outgoing connections, which would take a free one at once. */
+  private static final int LOWEST = 20_000;
+
+  private static final int COUNT = 12_000;
+
+  private static final List<DatagramSocket> MARKS = new ArrayList<>();
+
+  private Ports() {}
+
+  /**
+   * A port that nothing listens on and that no other JVM has taken.
+   *
+   * @throws RunbookException with {@link RunbookError#PORT_TAKEN} when there is none
+   */
+  public static int free() {
+    int first = ThreadLocalRandom.current().nextInt(COUNT);
+    for (int tried = 0; tried < COUNT; tried++) {
+      int port = LOWEST + (first + tried) % COUNT;
+      if (take(port)) {
+        return port;
+      }
+    }
+    throw new RunbookException(
+        RunbookError.PORT_TAKEN,
+        "no port from %d to %d is free on 127.0.0.1; close some programs and try again"
+            .formatted(LOWEST, LOWEST + COUNT - 1));
+  }
+
+  /** The wished port if it is free, otherwise another. */
+  public static int freeOr(int wished) {
+    return take(wished) ? wished : free();
+  }
+
+  private static synchronized boolean take(int port) {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    DatagramSocket mark;
+    try {
+      mark = new DatagramSocket(new InetSocketAddress(loopback, port));
+    } catch (SocketException taken) {
+      return false;
+    }
+    try (ServerSocket socket = new ServerSocket(port, 1, loopback)) {
+      MARKS.add(mark);
+      return socket.isBound();
+    } catch (IOException used) {
+      mark.close();
+      return false;
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package dev.tasuki.configuration.installation;
+
+/** An application that runs in a JVM of its own. */
+public enum Program {
+  WORKER("worker", "dev.tasuki.worker.WorkerApplication"),
+  STARTER("starter", "dev.tasuki.starter.StarterApplication"),
+  /** Looks whether what a worker needs is there. */
+  WORKER_DOCTOR("worker", "dev.tasuki.worker.doctor.WorkerDoctorApplication"),
+  /** Looks whether what a starter needs is there. */
+  STARTER_DOCTOR("starter", "dev.tasuki.starter.doctor.StarterDoctorApplication"),
+  /** Adds to Temporal's namespace what runs need. */
+  NAMESPACE_SETUP("starter", "dev.tasuki.starter.doctor.NamespaceSetupApplication"),
+  /** Says what an alert would start. */
+  ALERT_SIMULATION("starter", "dev.tasuki.starter.alert.AlertSimulationApplication"),
+  /** Says what a starter would do to the schedules in Temporal. */
+  SCHEDULE_PLAN("starter", "dev.tasuki.starter.schedule.SchedulePlanApplication"),
+  /** Runs the tests of runbooks. */
+  RUNBOOK_TESTS("sandbox", "dev.tasuki.sandbox.testing.RunbookTestApplication");
+
+  private final String module;
+  private final String mainClass;
+
+  Program(String module, String mainClass) {
+    this.module = module;
+    this.mainClass = mainClass;
+  }
+
+  /** The module that it is in, by which users know it. */
+  public String module() {
+    return module;
+  }
+
+  String mainClass() {
+    return mainClass;
+  }
+}

@@ -1,0 +1,99 @@
+package dev.tasuki.configuration.policy;
+
+import dev.tasuki.configuration.Binder;
+import dev.tasuki.configuration.CrossReferences.Kind;
+import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.alert.StormsReader;
+import dev.tasuki.configuration.policy.ApiSettings.Claims;
+import dev.tasuki.configuration.policy.ApiSettings.Client;
+import dev.tasuki.configuration.policy.ApiSettings.Issuer;
+import dev.tasuki.configuration.systems.PrivateUrls;
+import dev.tasuki.record.Mode;
+import dev.tasuki.values.yaml.YamlNode.Entry;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/** Reads {@code api}: OpenID providers, and the systems that start runs. */
+public final class ApiReader {
+  private static final List<String> MODES = Stream.of(Mode.values()).map(Mode::word).toList();
+  private static final ValueForm<String> TEXT = (value, _) -> Optional.of(value.text());
+
+  private ApiReader() {}
+
+  public static ApiSettings api(Binder in) {
+    in.declare("issuers", Kind.ISSUER);
+    return new ApiSettings(
+        StormsReader.duration(in, "session", Duration.ofMinutes(1))
+            .orElse(ApiSettings.NONE.session()),
+        in.named("issuers", "an issuer", "the issuer ", ApiReader::issuer),
+        in.named("clients", "a client", "the client ", ApiReader::client));
+  }
+
+  private static Issuer issuer(String name, Binder in) {
+    return new Issuer(
+        name,
+        in.required("url", ApiReader::privateUrl).orElse(""),
+        in.required("audience", TEXT).orElse(""),
+        in.value("keys", ApiReader::privateUrl),
+        in.yaml().bool("by-mail").orElse(false),
+        in.entries(
+            "subjects", entry -> Kind.MEMBER.read(entry.key(), in).flatMap(_ -> text(entry, in))));
+  }
+
+  private static Client client(String name, Binder in) {
+    if (!in.has("oidc")) {
+      in.yaml().require("tokens");
+    }
+    return new Client(
+        name,
+        MembersReader.tokens(ApiSettings.CLIENT + name, in),
+        in.optional("oidc", ApiReader::claims),
+        in.requiredValues("runbooks", ValueForms.name("a runbook")),
+        in.requiredValues("targets", Kind.TARGET),
+        in.requiredValues("modes", ValueForm.oneOf(MODES, "mode", "modes")),
+        in.optional("callback", ApiReader::callback));
+  }
+
+  private static Claims claims(Binder in) {
+    SortedMap<String, String> claims = in.entries("claims", entry -> text(entry, in));
+    if (Set.of("iss", "aud").containsAll(claims.keySet())) {
+      in.refuse(
+          in.yaml().place(),
+          "every token of the issuer would be this client",
+          "write the claims that only this client has, such as \"sub\"");
+    }
+    return new Claims(in.required("issuer", Kind.ISSUER).orElse(""), claims);
+  }
+
+  private static ApiSettings.Callback callback(Binder in) {
+    in.refuseEmpty(
+        "secrets", "the call-back has no secret", "name at least one secret to sign with");
+    return new ApiSettings.Callback(
+        in.required("url", ApiReader::privateUrl).orElse(""),
+        in.requiredValues("secrets", ValueForms.secret("secrets")));
+  }
+
+  public static Optional<String> text(Entry entry, Binder in) {
+    if (entry.value() instanceof Scalar value) {
+      return Optional.of(value.text());
+    }
+    in.wrongKind(entry.name(), entry.value(), "text");
+    return Optional.empty();
+  }
+
+  private static Optional<String> privateUrl(Scalar value, Binder in) {
+    return ValueForms.url(value, in)
+        .flatMap(
+            url ->
+                PrivateUrls.isPrivate(URI.create(url))
+                    ? Optional.of(url)
+                    : in.isNo(value, "https URL", "write an https URL"));
+  }
+}

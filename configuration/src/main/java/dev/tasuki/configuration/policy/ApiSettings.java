@@ -1,0 +1,93 @@
+package dev.tasuki.configuration.policy;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Token;
+import dev.tasuki.configuration.secret.SecretReference;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * {@code api}: who may call the starter beside the members with configured tokens.
+ *
+ * @param session how long a login lasts, and how old an OIDC token may be
+ */
+public record ApiSettings(
+    Duration session, SortedMap<String, Issuer> issuers, SortedMap<String, Client> clients) {
+  /** Before the name of a client, where it stands for who asks for something. */
+  public static final String CLIENT = "api:";
+
+  public static final ApiSettings NONE =
+      new ApiSettings(Duration.ofHours(8), new TreeMap<>(), new TreeMap<>());
+
+  public ApiSettings {
+    issuers = TasukiConfiguration.sorted(issuers);
+    clients = TasukiConfiguration.sorted(clients);
+  }
+
+  /** The client of a requester's name, such as {@code api:deployer}. */
+  public Optional<Client> client(String requester) {
+    return requester.startsWith(CLIENT)
+        ? Optional.ofNullable(clients.get(requester.substring(CLIENT.length())))
+        : Optional.empty();
+  }
+
+  /**
+   * An OpenID provider.
+   *
+   * @param url exactly as the claim {@code iss} has it
+   * @param keys URL of its JWK set; absent where discovery finds it
+   * @param byMail whether a verified {@code email} stands for the member with that {@code mail}
+   * @param subjects member → the claim {@code sub}
+   */
+  public record Issuer(
+      String name,
+      String url,
+      String audience,
+      Optional<String> keys,
+      boolean byMail,
+      SortedMap<String, String> subjects) {
+    public Issuer {
+      subjects = TasukiConfiguration.sorted(subjects);
+    }
+
+    public boolean knowsPeople() {
+      return byMail || !subjects.isEmpty();
+    }
+  }
+
+  /**
+   * Another system. It starts and views runs of these runbooks on these targets, and nothing else.
+   */
+  public record Client(
+      String name,
+      List<Token> tokens,
+      Optional<Claims> oidc,
+      List<String> runbooks,
+      List<String> targets,
+      List<String> modes,
+      Optional<Callback> callback) {
+    public Client {
+      tokens = List.copyOf(tokens);
+      runbooks = List.copyOf(runbooks);
+      targets = List.copyOf(targets);
+      modes = List.copyOf(modes);
+    }
+  }
+
+  /** What an OIDC token of the named issuer has to say, each claim exactly. */
+  public record Claims(String issuer, SortedMap<String, String> values) {
+    public Claims {
+      values = TasukiConfiguration.sorted(values);
+    }
+  }
+
+  /** Where a client hears of the states of its runs. Each secret gives one signature. */
+  public record Callback(String url, List<SecretReference> secrets) {
+    public Callback {
+      secrets = List.copyOf(secrets);
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package dev.tasuki.configuration.policy;
+
+import dev.tasuki.configuration.Binder;
+import dev.tasuki.configuration.CrossReferences;
+import dev.tasuki.configuration.CrossReferences.Kind;
+import dev.tasuki.configuration.TasukiConfiguration.Group;
+import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.TasukiConfiguration.Token;
+import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.incident.OnCallSchedule;
+import dev.tasuki.configuration.incident.OnCallScheduleReader;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.yaml.YamlNode;
+import dev.tasuki.values.yaml.YamlNode.Entry;
+import dev.tasuki.values.yaml.YamlNode.Nothing;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Reads {@code people}: members with their identities, and groups. */
+public final class MembersReader {
+  private static final ValueForm<String> MEMBER =
+      ValueForm.matching(
+          ValueForms.LOWER_CASE_ID, "name of a member", "write it in lower case, such as \"aiko\"");
+  private static final ValueForm<String> GROUP =
+      ValueForm.matching(
+          "@" + ValueForms.KEBAB_CASE,
+          "name of a group",
+          "write @ and kebab-case: \"@platform-sre\"");
+  private static final ValueForm<String> SLACK_USER =
+      ValueForm.matching(
+          "[UW][A-Z0-9]{2,20}", "Slack user id", "write the id, such as U012AB3CD, not the name");
+  private static final ValueForm<String> SLACK_GROUP =
+      ValueForm.matching(
+          "S[A-Z0-9]{2,20}", "Slack user group id", "write the id, such as S0123ABCD");
+  public static final ValueForm<LocalDate> DATE =
+      ValueForm.time(LocalDate::parse, "date", "write one such as 2027-03-31");
+
+  private final Binder people;
+
+  private MembersReader(Binder people) {
+    this.people = people;
+  }
+
+  public static People people(Binder in, ZoneId zone) {
+    in.declare("members", Kind.MEMBER);
+    in.declare("groups", Kind.GROUP);
+    MembersReader reader = new MembersReader(in);
+    SortedMap<String, Member> members = in.entries("members", reader::member);
+    SortedMap<String, Group> groups = in.entries("groups", reader::group);
+    SortedMap<String, OnCallSchedule> duty = new TreeMap<>();
+    in.named(
+            in.renamed("on-call", "duty"),
+            "an on-call schedule",
+            "the on-call schedule ",
+            (name, rota) -> OnCallScheduleReader.rota(name, rota, zone))
+        .forEach(
+            (name, read) -> {
+              duty.put(name, read.rota());
+              read.groups().forEach(group -> groups.put(group.name(), group));
+            });
+    return new People(
+        members, groups, in.entries("roles", role -> reader.role(role, groups)), duty);
+  }
+
+  /** The group that members of a role are in here. */
+  private Optional<String> role(Entry entry, SortedMap<String, Group> groups) {
+    var _ = GROUP.read(entry.key(), people);
+    if (groups.containsKey(entry.name())) {
+      people.refuse(
+          entry.key().place(),
+          "\"%s\" is a group here already".formatted(entry.name()),
+          "a role is a group that runbooks name and that is not here; remove the one or the other");
+    }
+    if (entry.value() instanceof Scalar group) {
+      return Kind.APPROVER.read(group, people);
+    }
+    people.wrongKind(entry.name(), entry.value(), "the name of a group");
+    return Optional.empty();
+  }
+
+  private Optional<Member> member(Entry entry) {
+    String name = MEMBER.read(entry.key(), people).orElse(entry.name());
+    return entry.value() instanceof Nothing
+        ? Optional.of(new Member(name, Optional.empty(), List.of()))
+        : people.bind(entry.value(), "the member " + name, in -> member(name, in));
+  }
+
+  private Member member(String name, Binder in) {
+    return new Member(
+        name,
+        in.value("slack-user", (user, _) -> slackUser(user, name)),
+        tokens(name, in),
+        in.optional("substitute", MembersReader::substitute),
+        Contact.read(in));
+  }
+
+  private static Substitute substitute(Binder in) {
+    return new Substitute(
+        in.required("by", Kind.MEMBER).orElse(""),
+        in.required("until", DATE).orElse(LocalDate.MIN));
+  }
+
+  static List<Token> tokens(String holder, Binder in) {
+    return in.list(
+        "tokens", "a token of " + holder, token -> new MembersReader(in).token(holder, token));
+  }
+
+  private Token token(String member, Binder in) {
+    return new Token(
+        in.required("hash", (hash, _) -> hash(hash, member)).orElse(""),
+        in.required("expires", DATE).orElse(LocalDate.MIN));
+  }
+
+  private Optional<String> slackUser(Scalar value, String member) {
+    return SLACK_USER
+        .read(value, people)
+        .map(id -> claim(value, member, "the Slack user \"" + id + "\""));
+  }
+
+  /** What is no hash may be the token itself: it is not shown. */
+  private Optional<String> hash(Scalar value, String member) {
+    if (value.text().matches("sha256:[0-9a-f]{64}")) {
+      return Optional.of(claim(value, member, "this token"));
+    }
+    people.refuse(
+        Place.ofFile(value.place().file()),
+        "\"hash\" of a token of %s in line %d is no hash (its value is not shown)"
+            .formatted(member, value.place().line()),
+        "write sha256: and the 64 hexadecimal digits that printf %s \"$TOKEN\" | sha256sum prints");
+    return Optional.empty();
+  }
+
+  private String claim(Scalar identity, String member, String what) {
+    String other = people.references().owners.putIfAbsent(identity.text(), member);
+    if (other != null) {
+      people.refuse(
+          identity.place(),
+          what + " belongs to " + other + " already",
+          "an identity stands for one person");
+    }
+    return identity.text();
+  }
+
+  private Optional<Group> group(Entry entry) {
+    Optional<String> name =
+        entry.name().equals(CrossReferences.OWNER)
+            ? people.isNo(
+                entry.key(),
+                "name of a group",
+                "it stands for the group that owns a target; rename this one")
+            : GROUP.read(entry.key(), people);
+    return switch (entry.value()) {
+      case YamlNode.Listing list -> name.map(known -> new Group(known, members(list)));
+      case YamlNode.Mapping map ->
+          people.bind(map, "the group " + entry.name(), in -> group(entry.name(), in));
+      case Scalar _, Nothing _ -> {
+        people.wrongKind(
+            entry.name(), entry.value(), "a list of members, or a mapping with \"members\"");
+        yield Optional.empty();
+      }
+    };
+  }
+
+  private static Group group(String name, Binder in) {
+    return new Group(
+        name,
+        in.has("slack-group")
+            ? in.values("members", Kind.MEMBER)
+            : in.requiredValues("members", Kind.MEMBER),
+        in.value("escalates-to", Kind.GROUP).orElse(""),
+        in.value("pager", ValueForms.secret("pager")),
+        in.value("slack-group", SLACK_GROUP));
+  }
+
+  private List<String> members(YamlNode.Listing list) {
+    List<String> members = new ArrayList<>();
+    for (YamlNode item : list.items()) {
+      if (item instanceof Scalar name) {
+        Kind.MEMBER.read(name, people).ifPresent(members::add);
+      } else {
+        people.wrongKind("a member", item, "a name");
+      }
+    }
+    return members;
+  }
+}

@@ -1,0 +1,132 @@
+package dev.tasuki.configuration.policy;
+
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.Binder;
+import dev.tasuki.configuration.CrossReferences;
+import dev.tasuki.configuration.CrossReferences.Kind;
+import dev.tasuki.configuration.TasukiConfiguration.Allowance;
+import dev.tasuki.configuration.TasukiConfiguration.Policy;
+import dev.tasuki.configuration.TasukiConfiguration.Rule;
+import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.runs.signed.BreakGlass;
+import dev.tasuki.runs.signed.ContainFirst;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads {@code policy}: who may pass a gate. */
+public final class PolicyReader {
+  private static final long MOST_APPROVALS = 10;
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final List<String> RISKS = Arrays.stream(Risk.values()).map(Risk::word).toList();
+
+  private static final List<String> SEVERITIES =
+      Arrays.stream(IncidentSeverity.values()).map(IncidentSeverity::word).toList();
+
+  /** What holds where the file is silent: the owner's members, two of them from dangerous up. */
+  public static final Policy SHIPPED =
+      new Policy(
+          List.of(byOwner(2, Risk.DANGEROUS.word(), Risk.IRREVERSIBLE.word()), byOwner(1)),
+          List.of(),
+          Optional.empty());
+
+  private PolicyReader() {}
+
+  private static Rule byOwner(int number, String... risks) {
+    return new Rule(
+        List.of(risks), List.of(), List.of(CrossReferences.OWNER), number, HOUR, HOUR, false);
+  }
+
+  public static Policy policy(Binder in) {
+    List<Allowance> may = in.list("may", "a rule of policy.may", PolicyReader::allowance);
+    Optional<BreakGlass> breakGlass =
+        in.optional("break-glass", PolicyReader::breakGlass).flatMap(whole -> whole);
+    Optional<ContainFirst> contain =
+        in.optional("contain-first", PolicyReader::containFirst).flatMap(whole -> whole);
+    if (may.isEmpty() && breakGlass.isEmpty() && contain.isEmpty()) {
+      in.yaml().require("gates");
+    }
+    List<Rule> gates = in.list("gates", "a rule of policy", PolicyReader::rule);
+    return new Policy(in.has("gates") ? gates : SHIPPED.gates(), may, breakGlass, contain);
+  }
+
+  private static Optional<ContainFirst> containFirst(Binder in) {
+    List<String> changes =
+        StandardCatalogue.get().all().stream()
+            .filter(contract -> contract.risk().changes())
+            .map(ActionContract::name)
+            .toList();
+    List<String> actions =
+        in.requiredValues(
+            "actions", ValueForm.oneOf(changes, "action that changes something", "actions"));
+    List<String> undoes = actions.stream().flatMap(PolicyReader::undoOf).distinct().toList();
+    Duration within = in.yaml().duration("within").orElse(HOUR);
+    return in.required("review", Kind.GROUP)
+        .map(review -> new ContainFirst(actions, undoes, review, within));
+  }
+
+  private static Stream<String> undoOf(String action) {
+    Inverse inverse = StandardCatalogue.get().find(action).orElseThrow().inverse();
+    return inverse instanceof Inverse.ByAction by ? Stream.of(by.action()) : Stream.empty();
+  }
+
+  private static Optional<BreakGlass> breakGlass(Binder in) {
+    Optional<String> group = in.required("group", Kind.GROUP);
+    Optional<String> review = in.required("review", Kind.GROUP);
+    return group.flatMap(g -> review.map(r -> new BreakGlass(g, r)));
+  }
+
+  private static Allowance allowance(Binder in) {
+    return new Allowance(
+        in.requiredValues("verbs", ValueForm.oneOf(Verb.words(), "verb", "verbs")),
+        in.texts("runbooks"),
+        in.texts("environments"),
+        in.requiredValues("who", (who, _) -> kindOf(who.text()).read(who, in)));
+  }
+
+  private static ValueForm<String> kindOf(String who) {
+    if (who.startsWith("schedule:")) {
+      return ValueForm.matching(
+          "schedule:" + ValueForms.KEBAB_CASE,
+          "name of a schedule",
+          "write schedule: and the id of the runbook");
+    }
+    if (who.startsWith(CrossReferences.ALERT)) {
+      return Kind.INTEGRATION;
+    }
+    return who.startsWith("@") ? Kind.GROUP : Kind.MEMBER;
+  }
+
+  private static Rule rule(Binder in) {
+    List<String> approvers = in.requiredValues("approvers", Kind.APPROVER);
+    in.refuseEmpty(
+        "approvers",
+        "the rule has no approver",
+        "name at least one group, or leave the rule out so that nobody may pass");
+    boolean each = in.yaml().bool("each").orElse(false);
+    if (each && in.has("number")) {
+      in.refuse(
+          "number",
+          "\"each\" asks for one approval of each group, so that there is no \"number\"",
+          "remove one of the two");
+    }
+    return new Rule(
+        in.values("risks", ValueForm.oneOf(RISKS, "risk", "risks")),
+        in.texts("environments"),
+        approvers,
+        each
+            ? Math.max(1, approvers.size())
+            : in.yaml().whole("number", 1, MOST_APPROVALS).orElse(1L).intValue(),
+        in.yaml().duration("expires").orElse(HOUR),
+        in.yaml().duration("valid-for").orElse(HOUR),
+        each,
+        in.values("severities", ValueForm.oneOf(SEVERITIES, "severity", "severities")));
+  }
+}

@@ -1,0 +1,5 @@
+/** Who may do what in tasuki.yml: members, groups, API clients, policy, channels and freezes. */
+@NullMarked
+package dev.tasuki.configuration.policy;
+
+import org.jspecify.annotations.NullMarked;

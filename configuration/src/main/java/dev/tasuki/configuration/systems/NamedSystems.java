@@ -1,0 +1,87 @@
+package dev.tasuki.configuration.systems;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Target;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The systems of {@code tasuki.yml}, and which of them a step means.
+ *
+ * @param allowLoopback whether a worker may connect to its own machine
+ */
+public record NamedSystems(SortedMap<String, NamedSystem> byName, boolean allowLoopback) {
+  public static final NamedSystems NONE = new NamedSystems(new TreeMap<>(), false);
+
+  public NamedSystems {
+    byName = TasukiConfiguration.sorted(byName);
+  }
+
+  public List<NamedSystem> of(SystemKind... kinds) {
+    return byName.values().stream()
+        .filter(system -> List.of(kinds).contains(system.kind()))
+        .toList();
+  }
+
+  /** Those that list the target, or its account, or no target at all. */
+  public List<NamedSystem> serving(Target target, SystemKind... kinds) {
+    return of(kinds).stream().filter(system -> nearness(system, target) > 0).toList();
+  }
+
+  /**
+   * The system of these kinds that a step means.
+   *
+   * @param name as the step gives it; empty for the one that is nearest to the target
+   * @throws RunbookException with {@code TARGET_UNCONFIGURED} unless there is exactly one
+   */
+  public NamedSystem choose(String name, Target target, SystemKind... kinds) {
+    return having(name, "", target, kinds);
+  }
+
+  /** Likewise, the one that has a key such as {@code projects.ops}. */
+  public NamedSystem having(String name, String key, Target target, SystemKind... kinds) {
+    String wanted =
+        Stream.of(name, words(kinds), key)
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(", "));
+    List<NamedSystem> fitting =
+        serving(target, kinds).stream()
+            .filter(system -> name.isEmpty() || system.name().equals(name))
+            .filter(system -> key.isEmpty() || system.has(key))
+            .toList();
+    int best = fitting.stream().mapToInt(system -> nearness(system, target)).max().orElse(0);
+    List<NamedSystem> found =
+        fitting.stream().filter(system -> nearness(system, target) == best).toList();
+    if (found.size() == 1) {
+      return found.getFirst();
+    }
+    throw new RunbookException(
+        RunbookError.TARGET_UNCONFIGURED,
+        found.isEmpty()
+            ? "tasuki.yml has no system (%s) for the target \"%s\"; add one under systems"
+                .formatted(wanted, target.name())
+            : "several systems (%s) serve the target \"%s\"; name one in the step, or give each its targets in tasuki.yml"
+                .formatted(
+                    found.stream().map(NamedSystem::name).collect(Collectors.joining(", ")),
+                    target.name()));
+  }
+
+  private static int nearness(NamedSystem system, Target target) {
+    if (system.targets().contains(target.name())) {
+      return 3;
+    }
+    if (system.targets().contains(target.account())) {
+      return 2;
+    }
+    return system.targets().isEmpty() ? 1 : 0;
+  }
+
+  private static String words(SystemKind... kinds) {
+    return Stream.of(kinds).map(SystemKind::word).collect(Collectors.joining("|"));
+  }
+}

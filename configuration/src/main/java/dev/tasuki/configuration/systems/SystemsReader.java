@@ -1,0 +1,234 @@
+package dev.tasuki.configuration.systems;
+
+import dev.tasuki.configuration.Binder;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.CrossReferences.Kind;
+import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.policy.Contact;
+import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads {@code systems} and {@code outbound}. One reader collects the keys of one system. */
+public final class SystemsReader {
+  private static final List<String> KINDS =
+      Stream.of(SystemKind.values()).map(SystemKind::word).toList();
+  private static final ValueForm<String> WORD = like("[!-9;-~]{1,200}", "team-a");
+  private static final ValueForm<String> ENTRY = like("[a-z0-9][-a-z0-9]{0,62}", "ops");
+  private static final ValueForm<String> CONNECT_ID =
+      like("[-0-9a-f]{36}", "846ec553-a005-41c0-8341-0123456789ab");
+  private static final ValueForm<String> REPOSITORY = like("[-\\w]+/[-\\w.]+", "acme/shop");
+
+  private final Binder in;
+  private final SortedMap<String, String> settings = new TreeMap<>();
+  private final SortedMap<String, SecretReference> secrets = new TreeMap<>();
+
+  private SystemsReader(Binder in) {
+    this.in = in;
+  }
+
+  public static NamedSystems systems(Binder root) {
+    ValueForm<String> yesOrNo = like("true|false", "true");
+    return new NamedSystems(
+        root.named("systems", "a system", "the system ", SystemsReader::system),
+        root.section("outbound", outbound -> outbound.value("allow-loopback", yesOrNo))
+            .map(Boolean::valueOf)
+            .orElse(false));
+  }
+
+  private static NamedSystem system(String name, Binder in) {
+    Optional<SystemKind> kind =
+        in.required("kind", ValueForm.oneOf(KINDS, "kind of system", "kinds"))
+            .map(word -> SystemKind.valueOf(word.toUpperCase(Locale.ROOT).replace("-", "_")));
+    if (kind.isEmpty()) {
+      // Which keys it may have depends on its kind.
+      in.yaml().unread().forEach(entry -> in.yaml().skip(entry.name()));
+    }
+    SystemsReader keys =
+        kind.map(new SystemsReader(in)::keysOf).orElseGet(() -> new SystemsReader(in));
+    return new NamedSystem(
+        name,
+        kind.orElse(SystemKind.PROMETHEUS),
+        in.values("targets", Kind.TARGET),
+        keys.settings,
+        keys.secrets);
+  }
+
+  private SystemsReader keysOf(SystemKind kind) {
+    return switch (kind) {
+      case ALERTMANAGER, PROMETHEUS ->
+          http()
+              .login()
+              .require("url")
+              .setting("tenant", WORD)
+              .setting("tenant-header", like("[-A-Za-z0-9]+", "THANOS-TENANT"), "X-Scope-OrgID")
+              .aws();
+      case DATADOG ->
+          http("https://api.datadoghq.com")
+              .secret("api-key")
+              .secret("application-key")
+              .require("api-key", "application-key");
+      case PAGERDUTY ->
+          http("https://api.pagerduty.com")
+              .setting("events-url", SystemsReader::address, "https://events.pagerduty.com")
+              .secret("api-key")
+              .mapping("services", ValueForms.secret("services"), secrets);
+      case JIRA_CLOUD, JIRA_DATA_CENTER ->
+          http()
+              .login()
+              .require("url", "token", "projects")
+              .mapping("projects", like("[A-Z][A-Z0-9_]{0,30}", "OPS"), settings)
+              .mapping(
+                  "priorities", like("sev[1-4]", "sev1"), like(".{1,60}", "Highest"), settings);
+      case GITHUB ->
+          http("https://api.github.com")
+              .secret("token")
+              .require("token")
+              .mapping("projects", REPOSITORY, settings);
+      case GITLAB ->
+          http("https://gitlab.com")
+              .secret("token")
+              .require("token")
+              .mapping("projects", like("[-\\w.]+(/[-\\w.]+){1,20}", "acme/shop"), settings);
+      case CODEPIPELINE ->
+          aws()
+              .require("account", "region", "projects")
+              .mapping("projects", like("[-\\w.@]{1,100}", "shop-release"), settings);
+      case SMTP -> smtp().sender();
+      case SES -> aws().require("account", "region").sender();
+      case CONNECT ->
+          aws()
+              .setting("instance", CONNECT_ID)
+              .setting("flow", CONNECT_ID)
+              .setting("from", Contact.PHONE)
+              .require("account", "instance", "flow", "from");
+      case TWILIO -> twilio();
+      case BACKSTAGE -> http().require("url").secret("token");
+      case SERVICE_FILES -> path("folder").require("folder");
+    };
+  }
+
+  private SystemsReader smtp() {
+    setting("host", like("[A-Za-z0-9][-A-Za-z0-9.]{0,252}", "smtp.example.com"))
+        .require("host")
+        .path("certificate-authority");
+    setting("tls", like("starttls|implicit|none", "starttls"), "starttls")
+        .setting("user", WORD)
+        .secret("password");
+    String tls = settings.getOrDefault("tls", "");
+    int usualPort = Map.of("implicit", 465, "none", 25).getOrDefault(tls, 587);
+    settings.put("port", in.value("port", ConfigurationReader.PORT).orElse(usualPort).toString());
+    if (in.has("password") && tls.equals("none")) {
+      in.refuse("tls", "the password would be sent unencrypted", "write starttls or implicit");
+    }
+    return in.has("user") || in.has("password") ? require("user", "password") : this;
+  }
+
+  private SystemsReader sender() {
+    in.values("domains", like("[a-z0-9][-a-z0-9.]{0,252}", "example.com"))
+        .forEach(domain -> settings.put("domains." + domain, domain));
+    return setting("from", Contact.MAIL).require("from");
+  }
+
+  /** The account logs in, unless {@code user} names an API key. */
+  private SystemsReader twilio() {
+    http(in.has("flow") ? "https://studio.twilio.com" : "https://api.twilio.com")
+        .setting("account-sid", like("AC[0-9a-f]{32}", "AC" + "0".repeat(32)))
+        .setting("flow", like("FW[0-9a-f]{32}", "FW" + "0".repeat(32)))
+        .setting("from", Contact.PHONE)
+        .secret("token")
+        .require("account-sid", "token", "from");
+    return setting("user", WORD, settings.getOrDefault("account-sid", ""));
+  }
+
+  private SystemsReader path(String key) {
+    return setting(key, (value, _) -> ValueForms.path(value, in).map(Path::toString));
+  }
+
+  private SystemsReader http(String usualUrl) {
+    settings.put("url", usualUrl);
+    return http();
+  }
+
+  private SystemsReader http() {
+    return setting("url", SystemsReader::address)
+        .setting("proxy", SystemsReader::address)
+        .path("certificate-authority");
+  }
+
+  /** A token alone is a bearer's; with a user it is the password. */
+  private SystemsReader login() {
+    setting("user", WORD).secret("token");
+    return in.has("user") ? require("token") : this;
+  }
+
+  private SystemsReader aws() {
+    return setting("account", Kind.ACCOUNT).setting("region", ValueForms.REGION);
+  }
+
+  private SystemsReader require(String... keys) {
+    Stream.of(keys).forEach(in.yaml()::require);
+    return this;
+  }
+
+  private SystemsReader setting(String key, ValueForm<String> form) {
+    in.value(key, form).ifPresent(value -> settings.put(key, value));
+    return this;
+  }
+
+  private SystemsReader setting(String key, ValueForm<String> form, String usual) {
+    settings.put(key, usual);
+    return setting(key, form);
+  }
+
+  private SystemsReader secret(String key) {
+    in.value(key, ValueForms.secret(key)).ifPresent(value -> secrets.put(key, value));
+    return this;
+  }
+
+  private <T> SystemsReader mapping(String key, ValueForm<T> form, Map<String, T> into) {
+    return mapping(key, ENTRY, form, into);
+  }
+
+  private <T> SystemsReader mapping(
+      String key, ValueForm<String> names, ValueForm<T> form, Map<String, T> into) {
+    in.<T>entries(
+            key,
+            entry -> {
+              if (entry.value() instanceof Scalar value) {
+                return names.read(entry.key(), in).flatMap(_ -> form.read(value, in));
+              }
+              in.wrongKind("\"" + entry.name() + "\"", entry.value(), "text");
+              return Optional.empty();
+            })
+        .forEach((name, value) -> into.put(key + "." + name, value));
+    return this;
+  }
+
+  /** One with a password or a query may hold a secret, so it is not shown. */
+  private static Optional<String> address(Scalar value, Binder in) {
+    if (value.text().matches("(?s).*[@?#].*")) {
+      in.refuse(
+          Place.ofFile(value.place().file()),
+          "the address in line %d has a user, a query or a fragment (it is not shown)"
+              .formatted(value.place().line()),
+          "write only scheme, host, port and path");
+      return Optional.empty();
+    }
+    return ValueForms.baseUrl(value, in);
+  }
+
+  private static ValueForm<String> like(String pattern, String example) {
+    return ValueForm.matching(
+        pattern, "value for this key", "write a value such as \"%s\"".formatted(example));
+  }
+}

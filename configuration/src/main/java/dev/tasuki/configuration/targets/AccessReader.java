@@ -1,0 +1,185 @@
+package dev.tasuki.configuration.targets;
+
+import dev.tasuki.configuration.Binder;
+import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.systems.PrivateUrls;
+import dev.tasuki.configuration.targets.ClusterAccess.Authority;
+import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads how a cluster is reached, as who reads and as who changes. */
+public final class AccessReader {
+  private static final String KUBECONFIG = "kubeconfig";
+  private static final String CONTEXT = "context";
+  private static final String IN_CLUSTER = "in-cluster";
+  private static final String EKS = "eks";
+  private static final String TOKEN_FILE = "token-file";
+  private static final String ENDPOINT = "endpoint";
+  private static final String AUTHORITY = "certificate-authority";
+  private static final String AUTHORITY_DATA = "certificate-authority-data";
+  static final ValueForm<String> ROLE =
+      ValueForm.matching(
+          "arn:aws[a-z-]*:iam::\\d{12}:role/[\\w+=,.@/-]+",
+          "ARN of a role",
+          "write one such as arn:aws:iam::123456789012:role/tasuki-reads");
+
+  private static final Login DEFAULT = new Login.Kubeconfig(Optional.empty(), Optional.empty());
+
+  /** As words, since the value of a variable is none of YAML's booleans. */
+  public static final SortedMap<String, Boolean> BOOLEANS =
+      new TreeMap<>(Map.of("true", true, "false", false));
+
+  private AccessReader() {}
+
+  /** As who reads; {@code region} is that of the cluster, empty if it has none. */
+  static ClusterAccess reading(String name, Binder in, String region) {
+    oneWay(name, in);
+    Optional<String> endpoint = in.value(ENDPOINT, ValueForms::baseUrl);
+    endpoint.ifPresent(url -> secure(in, url));
+    ClusterAccess access =
+        new ClusterAccess(
+            login(in, DEFAULT, region),
+            in.value(TOKEN_FILE, ValueForms::path),
+            endpoint,
+            authority(in),
+            in.value("proxy", ValueForms::baseUrl));
+    if (access.login() instanceof Login.Eks
+        && (endpoint.isEmpty() || access.authority().isEmpty())) {
+      in.refuse(
+          EKS,
+          "the cluster %s is reached by \"eks\" and lacks \"%s\""
+              .formatted(name, endpoint.isEmpty() ? ENDPOINT : AUTHORITY_DATA),
+          "aws eks describe-cluster shows endpoint and certificateAuthority.data; write them as"
+              + " \"endpoint\" and \"certificate-authority-data\"");
+    }
+    return access;
+  }
+
+  /** As who changes; empty where nobody does. */
+  static Optional<ClusterAccess> changing(String name, Binder cluster, ClusterAccess reading) {
+    String what = "\"change\" of the cluster " + name;
+    Optional<ClusterAccess> access =
+        cluster
+            .yaml()
+            .find("change")
+            .flatMap(node -> cluster.bind(node, what, in -> change(name, in, reading)));
+    if (access.equals(Optional.of(reading))) {
+      cluster.refuse(
+          "change",
+          "\"change\" of the cluster %s names the identity that reads".formatted(name),
+          "name another one: \"context\", \"kubeconfig\", \"token-file\", or \"role\" under"
+              + " \"eks\"; without \"change\" nothing is changed there");
+    }
+    return access;
+  }
+
+  private static ClusterAccess change(String name, Binder in, ClusterAccess reading) {
+    oneWay(name, in);
+    return new ClusterAccess(
+        login(in, reading.login(), reading.login() instanceof Login.Eks eks ? eks.region() : ""),
+        in.value(TOKEN_FILE, ValueForms::path),
+        reading.endpoint(),
+        reading.authority(),
+        reading.proxy());
+  }
+
+  private static void oneWay(String name, Binder in) {
+    List<String> ways = Stream.of(KUBECONFIG, CONTEXT, IN_CLUSTER, EKS).filter(in::has).toList();
+    if (ways.size() > 1 && !ways.equals(List.of(KUBECONFIG, CONTEXT))) {
+      in.refuse(
+          ways.get(1),
+          "the cluster %s is reached in two ways: \"%s\""
+              .formatted(name, String.join("\" and \"", ways)),
+          "write \"kubeconfig\" and \"context\", or \"in-cluster\", or \"eks\"");
+    }
+  }
+
+  /** Where the section does not say where the cluster is, {@code inherited} does. */
+  private static Login login(Binder in, Login inherited, String region) {
+    Optional<Login> eks = in.optional(EKS, section -> eks(section, eksName(inherited), region));
+    Optional<String> context = in.yaml().text(CONTEXT);
+    Optional<Scalar> file = in.yaml().scalar(KUBECONFIG);
+    boolean inside = in.yaml().word(IN_CLUSTER, BOOLEANS).orElse(false);
+    if (eks.isPresent() || inside) {
+      return eks.orElse(new Login.InCluster());
+    }
+    if (file.isPresent()) {
+      return new Login.Kubeconfig(ValueForms.path(file.get(), in), context);
+    }
+    Optional<Path> sameFile =
+        inherited instanceof Login.Kubeconfig same ? same.file() : Optional.empty();
+    return context.isPresent() ? new Login.Kubeconfig(sameFile, context) : inherited;
+  }
+
+  static Optional<String> eksName(Login login) {
+    return login instanceof Login.Eks eks ? Optional.of(eks.cluster()) : Optional.empty();
+  }
+
+  private static Login eks(Binder in, Optional<String> inherited, String region) {
+    String cluster =
+        inherited.isPresent()
+            ? in.value("cluster", ValueForms.EKS_NAME).orElse(inherited.get())
+            : in.required("cluster", ValueForms.EKS_NAME).orElse("");
+    String where = in.value("region", ValueForms.REGION).orElse(region);
+    if (where.isEmpty()) {
+      in.refuse(
+          in.yaml().place(),
+          "\"eks\" has no region, and neither has the cluster or its account",
+          "write \"region\", such as ap-northeast-1");
+    }
+    return new Login.Eks(cluster, where, in.value("role", ROLE));
+  }
+
+  private static Optional<Authority> authority(Binder in) {
+    Optional<Authority> file = in.value(AUTHORITY, ValueForms::path).map(Authority.InFile::new);
+    Optional<String> data = in.yaml().text(AUTHORITY_DATA);
+    if (data.isEmpty()) {
+      return file;
+    }
+    if (file.isPresent()) {
+      in.refuse(
+          AUTHORITY_DATA,
+          "\"%s\" and \"%s\" say the same thing twice".formatted(AUTHORITY, AUTHORITY_DATA),
+          "write one of the two");
+    }
+    if (isCertificate(data.get())) {
+      return data.map(Authority.Inline::new);
+    }
+    in.refuse(
+        AUTHORITY_DATA,
+        "\"%s\" is no certificate".formatted(AUTHORITY_DATA),
+        "write the PEM file in base64, as a kubeconfig has it, or \"%s\" with a file"
+            .formatted(AUTHORITY));
+    return Optional.empty();
+  }
+
+  private static boolean isCertificate(String base64) {
+    try {
+      byte[] pem = Base64.getMimeDecoder().decode(base64);
+      return new String(pem, StandardCharsets.US_ASCII).contains("BEGIN CERT");
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /** A token that goes out in the open is everybody's. */
+  private static void secure(Binder in, String url) {
+    if (!PrivateUrls.isPrivate(URI.create(url))) {
+      in.refuse(
+          ENDPOINT,
+          "\"endpoint\" is \"%s\", and tokens would go there in the open".formatted(url),
+          "write an https URL");
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package dev.tasuki.configuration.targets;
+
+import dev.tasuki.configuration.Binder;
+import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.targets.AccountRole.Narrowing;
+import dev.tasuki.values.yaml.YamlNode;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Reads the roles and the limits of an account. */
+final class AccountRightsReader {
+  private static final ValueForm<Integer> TARGETS =
+      ValueForm.number(4, 1, 1_000, "number of targets", "write one from 1 to 1000");
+  private static final ValueForm<String> PRINCIPAL =
+      ValueForm.matching(
+          "[\\w+=,.@*-]{1,128}",
+          "name of a role, user or group",
+          "write the name without ARN and path, with * for any text");
+  private static final ValueForm<String> TAG =
+      ValueForm.matching(
+          "[\\p{L}\\p{Z}\\p{N}_.:/=+@*-]{1,256}",
+          "value of a tag",
+          "write the value, or \"*\" for any");
+  private static final ValueForm<String> TAG_KEY =
+      ValueForm.matching(
+          "[\\p{L}\\p{Z}\\p{N}_.:/=+@-]{1,128}", "key of a tag", "write the whole key");
+  private static final SortedMap<String, Narrowing> NARROWINGS =
+      new TreeMap<>(
+          Map.of(
+              "resources",
+              Narrowing.RESOURCES,
+              "actions",
+              Narrowing.ACTIONS,
+              "none",
+              Narrowing.NONE));
+
+  private AccountRightsReader() {}
+
+  static AccountRole role(Binder in) {
+    return new AccountRole(
+        in.required("role", AccessReader.ROLE).orElse(""),
+        in.value("external-id", ValueForms.secret("external-id")),
+        in.yaml().word("source-identity", AccessReader.BOOLEANS).orElse(true),
+        in.yaml().word("session-policy", NARROWINGS).orElse(Narrowing.RESOURCES));
+  }
+
+  static AccountLimits limits(Binder in) {
+    return new AccountLimits(
+        in.value("targets-per-step", TARGETS).orElse(AccountLimits.DEFAULT.targetsPerStep()),
+        in.value("targets-per-run", TARGETS).orElse(AccountLimits.DEFAULT.targetsPerRun()),
+        in.yaml().word("protected", AccessReader.BOOLEANS).orElse(false),
+        in.entries(
+            "protected-tags",
+            tag -> TAG_KEY.read(tag.key(), in).flatMap(_ -> tagValue(tag.value(), in))),
+        in.values("break-glass", PRINCIPAL),
+        in.texts("ssm-documents"),
+        in.texts("secrets"));
+  }
+
+  private static Optional<String> tagValue(YamlNode value, Binder in) {
+    if (value instanceof YamlNode.Scalar scalar) {
+      return TAG.read(scalar, in);
+    }
+    in.refuse(value.place(), "a protected tag has one value", "write the value, or \"*\" for any");
+    return Optional.empty();
+  }
+
+  /** Refuses roles that do not fit their account. */
+  static void check(Account account, Binder in) {
+    account.read().ifPresent(role -> checkPlace("read", role, account, in));
+    account.change().ifPresent(role -> checkPlace("change", role, account, in));
+    String reads = account.read().map(AccountRole::name).orElse("");
+    if (!reads.isEmpty()
+        && account.change().filter(role -> role.name().equalsIgnoreCase(reads)).isPresent()) {
+      in.refuse(
+          "change",
+          "\"change\" of the account %s names the role that reads".formatted(account.name()),
+          "name another role");
+    }
+  }
+
+  private static void checkPlace(String key, AccountRole role, Account account, Binder in) {
+    String beginning = "arn:%s:iam::%s:role/".formatted(account.partition(), account.id());
+    if (!role.arn().isEmpty() && !account.id().isEmpty() && !role.arn().startsWith(beginning)) {
+      in.refuse(
+          key,
+          "the role \"%s\" is not in the account %s".formatted(role.arn(), account.name()),
+          "its ARN has to begin with " + beginning);
+    }
+  }
+}

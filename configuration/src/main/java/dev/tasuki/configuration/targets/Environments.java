@@ -1,0 +1,127 @@
+package dev.tasuki.configuration.targets;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.problem.NearestName;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.MappingReader;
+import dev.tasuki.values.yaml.YamlNode;
+import dev.tasuki.values.yaml.YamlNode.Listing;
+import dev.tasuki.values.yaml.YamlNode.Mapping;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The environments that clusters and accounts can be in: the usual ones, and those that some list
+ * {@code environments} of the file names. Any other word is taken for {@code production}, whose
+ * rules are the strictest.
+ */
+public final class Environments {
+  static final String PRODUCTION = "production";
+  public static final String FREEZES = "freezes";
+  private static final List<String> USUAL = List.of(PRODUCTION, "staging", "development", "test");
+  private static final String LISTS = "environments";
+
+  private final SortedSet<String> known = new TreeSet<>(USUAL);
+  private final List<Scalar> named = new ArrayList<>();
+
+  /** Those that freezes name; {@link #named} has those of all other rules. */
+  private final List<Scalar> frozen = new ArrayList<>();
+
+  private final SortedSet<String> used = new TreeSet<>();
+
+  private Environments() {}
+
+  public static Environments of(YamlNode root) {
+    Environments environments = new Environments();
+    environments.learn(root, false, false);
+    return environments;
+  }
+
+  private void learn(YamlNode node, boolean inList, boolean inFreeze) {
+    switch (node) {
+      case Mapping map ->
+          map.entries()
+              .forEach(
+                  entry ->
+                      learn(
+                          entry.value(),
+                          entry.name().equals(LISTS),
+                          inFreeze || entry.name().equals(FREEZES)));
+      case Listing list -> list.items().forEach(item -> learn(item, inList, inFreeze));
+      case Scalar scalar when inList -> {
+        (inFreeze ? frozen : named).add(scalar);
+        known.add(scalar.text());
+      }
+      case Scalar _, YamlNode.Nothing _ -> {}
+    }
+  }
+
+  /** The environment of a place; silence is never a lesser one. */
+  String read(MappingReader place) {
+    Optional<Scalar> written = place.scalar("environment");
+    String environment =
+        written.filter(scalar -> !isKnown(scalar, place)).isPresent()
+            ? PRODUCTION
+            : written.map(Scalar::text).orElse(PRODUCTION);
+    use(environment);
+    return environment;
+  }
+
+  /** Some place is in this environment. */
+  public void use(String environment) {
+    used.add(environment);
+  }
+
+  /**
+   * A rule for an environment in which nothing is holds nowhere, once all places are read. Rules
+   * other than freezes may provide for the usual ones.
+   */
+  public void check(Problems problems) {
+    SortedSet<String> usualOrUsed = new TreeSet<>(USUAL);
+    usualOrUsed.addAll(used);
+    named.forEach(scalar -> check(scalar, usualOrUsed, problems));
+    frozen.forEach(scalar -> check(scalar, used.isEmpty() ? usualOrUsed : used, problems));
+  }
+
+  private void check(Scalar scalar, SortedSet<String> expected, Problems problems) {
+    if (!expected.contains(scalar.text())) {
+      problems.add(
+          Problem.warning(
+                  RunbookError.CONFIGURATION_INVALID,
+                  scalar.place(),
+                  "no cluster or account is in the environment \"%s\", so that this holds nowhere"
+                      .formatted(scalar.text()))
+              .withHint(
+                  NearestName.of(scalar.text(), expected)
+                      .map("did you mean \"%s\"?"::formatted)
+                      .orElse("they are in: " + String.join(", ", used))));
+    }
+  }
+
+  private boolean isKnown(Scalar scalar, MappingReader place) {
+    if (known.contains(scalar.text())) {
+      return true;
+    }
+    Problem problem =
+        Problem.warning(
+            RunbookError.CONFIGURATION_INVALID,
+            scalar.place(),
+            "nothing in this file knows an environment \"%s\", so that it counts as \"%s\""
+                .formatted(scalar.text(), PRODUCTION));
+    place
+        .problems()
+        .add(
+            problem.withHint(
+                NearestName.of(scalar.text(), known)
+                    .map("did you mean \"%s\"?"::formatted)
+                    .orElse(
+                        "write one of: %s; or give it rules of its own under \"policy\""
+                            .formatted(String.join(", ", known)))));
+    return false;
+  }
+}

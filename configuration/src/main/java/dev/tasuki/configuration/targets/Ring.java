@@ -1,0 +1,52 @@
+package dev.tasuki.configuration.targets;
+
+import dev.tasuki.configuration.systems.NamedSystems;
+import dev.tasuki.configuration.systems.SystemKind;
+import dev.tasuki.record.Target;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Accounts and clusters in the order in which one runbook goes over them.
+ *
+ * @param watch whether what begins to fire on a target stops the ring
+ * @param ignore beginnings of the names of alerts and alarms that do not
+ */
+public record Ring(String name, List<Wave> waves, boolean watch, List<String> ignore) {
+  public Ring {
+    waves = List.copyOf(waves);
+    ignore = List.copyOf(ignore);
+  }
+
+  /** What shows that a target does worse. */
+  public enum Signal {
+    ALERTMANAGER,
+    CLOUDWATCH
+  }
+
+  /** A cluster's alerts, else the alarms of the target's account; empty if nothing is watched. */
+  public Optional<Signal> signal(Target target, NamedSystems systems) {
+    if (!watch) {
+      return Optional.empty();
+    }
+    if (target.kind().equals("cluster")
+        && !systems.serving(target, SystemKind.ALERTMANAGER).isEmpty()) {
+      return Optional.of(Signal.ALERTMANAGER);
+    }
+    return target.account().isEmpty() ? Optional.empty() : Optional.of(Signal.CLOUDWATCH);
+  }
+
+  /**
+   * What approvers are asked about together.
+   *
+   * @param targets names of accounts and clusters; none of them is in an earlier wave
+   * @param atMost targets at the same time, from 1
+   * @param soak how long this wave is watched, and the next one waits
+   */
+  public record Wave(List<String> targets, int atMost, Optional<Duration> soak) {
+    public Wave {
+      targets = List.copyOf(targets);
+    }
+  }
+}

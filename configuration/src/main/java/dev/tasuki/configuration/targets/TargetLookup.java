@@ -1,0 +1,74 @@
+package dev.tasuki.configuration.targets;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.record.Target;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The configured clusters and accounts, as runs see them. */
+public final class TargetLookup {
+  private final TasukiConfiguration configuration;
+
+  public TargetLookup(TasukiConfiguration configuration) {
+    this.configuration = configuration;
+  }
+
+  /** The place of a name; a cluster where both have it; empty where none is configured. */
+  public Optional<Target> find(String name) {
+    return Optional.ofNullable(configuration.clusters().get(name))
+        .map(this::of)
+        .or(() -> account(name).map(this::of));
+  }
+
+  /** Every cluster, then every account. */
+  public List<Target> all() {
+    return Stream.concat(
+            configuration.clusters().values().stream().map(this::of),
+            configuration.accounts().values().stream().map(this::of))
+        .toList();
+  }
+
+  public Target of(Cluster cluster) {
+    Optional<Account> account = account(cluster.account());
+    return new Target(
+        cluster.name(),
+        "cluster",
+        cluster.account(),
+        cluster.region().isEmpty()
+            ? account.map(TargetLookup::firstRegion).orElse("")
+            : cluster.region(),
+        cluster.environment(),
+        cluster.owner(),
+        cluster.pool(),
+        account.flatMap(TargetLookup::id),
+        cluster.eksName());
+  }
+
+  public Target of(Account account) {
+    return new Target(
+        account.name(),
+        "account",
+        account.name(),
+        firstRegion(account),
+        account.environment(),
+        account.owner(),
+        account.pool(),
+        id(account),
+        Optional.empty());
+  }
+
+  private Optional<Account> account(String name) {
+    return Optional.ofNullable(configuration.accounts().get(name));
+  }
+
+  private static Optional<String> id(Account account) {
+    return Optional.of(account.id()).filter(id -> !id.isEmpty());
+  }
+
+  private static String firstRegion(Account account) {
+    return account.regions().stream().findFirst().orElse("");
+  }
+}

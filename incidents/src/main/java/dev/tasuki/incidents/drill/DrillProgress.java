@@ -1,0 +1,61 @@
+package dev.tasuki.incidents.drill;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * How far a drill has come; only its organisers see it.
+ *
+ * @param played how many of its injects
+ * @param incident empty before the first alert
+ * @param faults ids of the runs that made the failure, and of those that restore
+ * @param ending absent while it is run
+ * @param left what could not be put back, one line each
+ * @param over whether everything that can be put back has been
+ */
+public record DrillProgress(
+    String id,
+    String scenario,
+    String objective,
+    String target,
+    String organiser,
+    Instant started,
+    Instant until,
+    int played,
+    int injects,
+    String incident,
+    List<String> faults,
+    Optional<Ending> ending,
+    Optional<DrillScore> score,
+    List<String> left,
+    boolean over) {
+  public DrillProgress {
+    faults = List.copyOf(faults);
+    left = List.copyOf(left);
+  }
+
+  /** Why a drill ended. */
+  public enum Why {
+    RESOLVED,
+    TIME_UP,
+    ABORTED,
+    REAL_INCIDENT,
+    INJECT_FAILED;
+
+    @JsonValue
+    public String word() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether responders had their whole chance, so that the score can be compared. */
+    public boolean playedOut() {
+      return this == RESOLVED || this == TIME_UP;
+    }
+  }
+
+  /** The detail says who aborted it, or what failed; otherwise it is empty. */
+  public record Ending(Why why, String detail) {}
+}

@@ -1,0 +1,116 @@
+package dev.tasuki.incidents.drill;
+
+import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.incidents.text.Wording;
+import dev.tasuki.values.message.Text;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The latest drill of a target in words, with its score beside the last one. */
+public final class DrillText {
+  private DrillText() {}
+
+  /**
+   * The text.
+   *
+   * @param drills of one target, the newest first; at least one
+   */
+  public static IncidentText of(List<DrillProgress> drills, Locale language, ZoneId zone) {
+    Wording words = new Wording(language, zone);
+    DrillProgress drill = drills.getFirst();
+    return new IncidentText(
+        words.text("drill.headline", drill.scenario(), drill.target()),
+        List.of(
+            words.section(
+                "state",
+                Wording.all(
+                    Stream.of(
+                        stage(drill, words),
+                        words.text(
+                            "drill.started",
+                            drill.organiser(),
+                            drill.started(),
+                            drill.played(),
+                            drill.injects())),
+                    words.ifAny("drill.objective", drill.objective()),
+                    words.ifAny("drill.incident", drill.incident()),
+                    words.ifAny("drill.faults", String.join(", ", drill.faults())))),
+            words.section(
+                "drill.left",
+                drill.left().stream().map(it -> words.text("plain", Text.unkeyed(it)))),
+            words.section(
+                "drill.score",
+                drill.score().stream().flatMap(score -> score(score, last(drills), words))),
+            words.section(
+                "drill.train",
+                drill.score().stream()
+                    .flatMap(score -> score.toTrain().stream())
+                    .map(name -> words.text("drill.train." + name)))));
+  }
+
+  /** Why it ended. */
+  public static String ending(DrillProgress.Ending ending, Wording words) {
+    return words.text("drill.ended." + ending.why().word(), Text.unkeyed(ending.detail()));
+  }
+
+  private static String stage(DrillProgress drill, Wording words) {
+    String after =
+        !drill.over()
+            ? "drill.putting-back"
+            : drill.left().isEmpty() ? "drill.put-back" : "drill.not-put-back";
+    return drill
+        .ending()
+        .map(it -> words.text(after, ending(it, words)))
+        .orElse(words.text("drill.playing", drill.until()));
+  }
+
+  /** The last that was run to its end: of the same scenario, or else of any. */
+  private static Optional<DrillProgress> last(List<DrillProgress> drills) {
+    List<DrillProgress> earlier =
+        drills.stream()
+            .skip(1)
+            .filter(
+                it ->
+                    it.score().isPresent()
+                        && it.ending().filter(end -> end.why().playedOut()).isPresent())
+            .toList();
+    return earlier.stream()
+        .filter(it -> it.scenario().equals(drills.getFirst().scenario()))
+        .findFirst()
+        .or(() -> earlier.stream().findFirst());
+  }
+
+  private static Stream<String> score(
+      DrillScore score, Optional<DrillProgress> last, Wording words) {
+    List<DrillScore.Item> before =
+        last.flatMap(DrillProgress::score).map(DrillScore::items).orElse(List.of());
+    return Wording.all(
+        Stream.of(words.text("drill.total", score.total())),
+        last.stream()
+            .map(
+                it ->
+                    words.text(
+                        "drill.total.last",
+                        it.score().orElseThrow().total(),
+                        it.scenario(),
+                        it.started())),
+        score.items().stream()
+            .map(
+                item -> {
+                  String line =
+                      words.text(
+                          "drill.item",
+                          words.text("drill.item." + item.name()),
+                          item.points(),
+                          item.possible());
+                  return before.stream()
+                      .filter(it -> it.name().equals(item.name()))
+                      .findFirst()
+                      .map(it -> words.text("drill.item.last", line, it.points()))
+                      .orElse(line);
+                }));
+  }
+}

@@ -1,0 +1,51 @@
+package dev.tasuki.incidents.model;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.SignedAs;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A command to an incident as it was allowed. The starter signs that of a person.
+ *
+ * @param clickId the same one of the same person counts once
+ * @param gone the incident's commander and owners of regulatory notifications, as far as tasuki.yml
+ *     no longer has them; left out where there is none, so that earlier signatures still fit
+ */
+@SignedAs("IncidentRecord")
+public record IncidentRecord(
+    String incident,
+    IncidentCommand command,
+    Person person,
+    String clickId,
+    Instant at,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> gone) {
+  private static final String RUN = "run:";
+
+  public IncidentRecord {
+    gone = List.copyOf(gone);
+  }
+
+  /** To an incident of which nobody is gone. */
+  public IncidentRecord(
+      String incident, IncidentCommand command, Person person, String clickId, Instant at) {
+    this(incident, command, person, clickId, at, List.of());
+  }
+
+  /** The name under which a run speaks. */
+  public static Person ofRun(String run) {
+    return new Person(RUN + run, List.of());
+  }
+
+  /** The id of the run that has this name; empty for anybody else. */
+  public static Optional<String> runOf(String name) {
+    return name.startsWith(RUN) ? Optional.of(name.substring(RUN.length())) : Optional.empty();
+  }
+
+  /** False for runs, alerts, schedules and clients of the API, whose names have a colon. */
+  public static boolean isHuman(Person person) {
+    return !person.name().contains(":");
+  }
+}

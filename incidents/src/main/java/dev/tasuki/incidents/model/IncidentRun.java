@@ -1,0 +1,275 @@
+package dev.tasuki.incidents.model;
+
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.view.CleanUp;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What an incident knows of one of its runs. Texts are cut, and lists hold their last entries.
+ *
+ * @param state the word of a {@link RunState}; {@value #STARTING} before its first word; {@value
+ *     #GONE} if it ended without one, or never began
+ * @param now what it is doing, or how it ended
+ * @param waits what it asks of responders now
+ * @param answers what users said, without the fields of forms
+ * @param unattended true for an automatic diagnosis; otherwise absent, so that signed reports keep
+ *     their digest
+ */
+public record IncidentRun(
+    String id,
+    String runbook,
+    String title,
+    String target,
+    String mode,
+    String requester,
+    Instant started,
+    Optional<Instant> ended,
+    String state,
+    String now,
+    List<Asked> waits,
+    List<RunView.Change> changes,
+    List<RunView.Answered> answers,
+    List<RunView.Evidence> evidence,
+    Optional<Boolean> unattended,
+    @Beside Text nowText) {
+  public static final String STARTING = "starting";
+  public static final String GONE = "gone";
+
+  private static final int TEXT = 300;
+  private static final int ENTRIES = 50;
+
+  public IncidentRun {
+    waits = List.copyOf(waits);
+    changes = List.copyOf(changes);
+    answers = List.copyOf(answers);
+    evidence = List.copyOf(evidence);
+    nowText = Text.beside(now, nowText);
+  }
+
+  /**
+   * An open approval request, form or hold.
+   *
+   * @param kind {@code gate}, {@code form} or {@code held}
+   * @param digest of a gate; otherwise empty
+   * @param who groups that may answer; empty for a held step
+   */
+  public record Asked(
+      String kind,
+      String path,
+      int revision,
+      String digest,
+      String text,
+      List<String> who,
+      Instant since,
+      @Beside Text prompt) {
+    public static final String GATE = "gate";
+    public static final String FORM = "form";
+    public static final String HELD = "held";
+
+    public Asked {
+      who = List.copyOf(who);
+      prompt = Text.beside(text, prompt);
+    }
+  }
+
+  /** How it ended, without its state in front. An earlier release stored only the English. */
+  public Text result() {
+    return nowText
+        .argumentOf("now.ended", 1)
+        .orElseGet(() -> Text.unkeyed(now.replaceFirst("^" + Pattern.quote(state + ": "), "")));
+  }
+
+  public boolean open() {
+    return ended.isEmpty();
+  }
+
+  /** An automatic diagnosis that only reads ends by itself, and leaves nothing behind. */
+  public boolean blocksClosing() {
+    return open() && !(unattended.orElse(false) && waits.isEmpty() && changes.isEmpty());
+  }
+
+  /** Whether it is over, and was refused, aborted, has failed or is gone. */
+  public boolean endedBadly() {
+    return !open()
+        && Stream.of(RunState.values()).noneMatch(it -> it.good() && it.word().equals(state));
+  }
+
+  /** One that has said nothing yet. */
+  public static IncidentRun starting(String id, String requester, Instant at) {
+    String[] parts = id.split(":", -1);
+    return new IncidentRun(
+        id,
+        parts[0],
+        parts[0],
+        parts.length > 1 ? parts[1] : "",
+        "",
+        requester,
+        at,
+        Optional.empty(),
+        STARTING,
+        "",
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        Text.EMPTY);
+  }
+
+  /** The same, after Temporal has said that it is not there any more. */
+  public IncidentRun gone(Instant at) {
+    return new IncidentRun(
+        id,
+        runbook,
+        title,
+        target,
+        mode,
+        requester,
+        started,
+        Optional.of(at),
+        GONE,
+        "",
+        List.of(),
+        changes,
+        answers,
+        evidence,
+        Optional.empty(),
+        Text.EMPTY);
+  }
+
+  /** Without its changes, answers and evidence. */
+  public IncidentRun brief() {
+    return new IncidentRun(
+        id,
+        runbook,
+        title,
+        target,
+        mode,
+        requester,
+        started,
+        ended,
+        state,
+        now,
+        waits,
+        List.of(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        nowText);
+  }
+
+  /** It stays the same while a run only works on, so that it is told seldom. */
+  public static IncidentRun of(RunView run) {
+    Text now = run.state().ended() ? ending(run) : Text.EMPTY;
+    return new IncidentRun(
+        run.id(),
+        run.runbook(),
+        cut(run.title()),
+        run.target().name(),
+        run.mode().word(),
+        run.requester().name(),
+        run.started(),
+        run.state().ended() ? run.ended().or(() -> Optional.of(run.started())) : Optional.empty(),
+        run.state().word(),
+        now.english(),
+        last(waits(run)),
+        changes(run),
+        last(run.answers()).stream().map(IncidentRun::cut).toList(),
+        last(run.evidence()),
+        Optional.of(true)
+            .filter(
+                _ -> StartRecord.diagnosesUnattended(run.mode(), run.requester(), run.triage())),
+        now);
+  }
+
+  private static Text ending(RunView run) {
+    boolean whole = run.changes().size() <= ENTRIES && run.evidence().size() <= ENTRIES;
+    Text result = run.result().cut(TEXT);
+    return Text.of(
+        "now.ended",
+        run.state().word(),
+        whole ? result : Text.of("incident-lists-last", result, ENTRIES));
+  }
+
+  private static List<Asked> waits(RunView run) {
+    List<Asked> waits = new ArrayList<>();
+    for (RunView.Question it : run.questions()) {
+      Text ask = Text.literal(it.ask()).cut(TEXT);
+      waits.add(
+          new Asked(
+              Asked.GATE,
+              it.gate(),
+              it.revision(),
+              it.digest(),
+              ask.english(),
+              it.awaited(),
+              it.asked(),
+              ask));
+    }
+    for (RunView.Form it : run.forms()) {
+      Text ask = it.promptText().cut(TEXT);
+      waits.add(
+          new Asked(
+              Asked.FORM, it.path(), it.revision(), "", ask.english(), it.who(), it.asked(), ask));
+    }
+    for (RunView.Held it : run.held()) {
+      Text why = it.whyText().cut(TEXT);
+      waits.add(
+          new Asked(
+              Asked.HELD, it.path(), it.revision(), "", why.english(), List.of(), it.since(), why));
+    }
+    return waits;
+  }
+
+  /** Failed rollbacks are kept before all others, since closing depends on them. */
+  private static List<RunView.Change> changes(RunView run) {
+    List<RunView.Change> debts =
+        last(run.changes().stream().filter(it -> it.undo() == UndoState.DEBT).toList());
+    List<RunView.Change> recent = last(run.changes());
+    return Stream.concat(debts.stream().filter(it -> !recent.contains(it)), recent.stream())
+        .map(
+            it ->
+                new RunView.Change(
+                    it.path(),
+                    it.action(),
+                    cut(it.what()),
+                    it.certain(),
+                    it.undo(),
+                    it.approvedBy(),
+                    it.at(),
+                    it.cleanUp().map(last -> new CleanUp(cut(last.what()), last.done()))))
+        .toList();
+  }
+
+  private static RunView.Answered cut(RunView.Answered it) {
+    return new RunView.Answered(
+        it.path(),
+        it.revision(),
+        it.what(),
+        it.person(),
+        it.at(),
+        cut(it.reason()),
+        new TreeMap<>(),
+        it.settled());
+  }
+
+  private static String cut(String text) {
+    return ShortText.of(text, TEXT);
+  }
+
+  private static <T> List<T> last(List<T> all) {
+    return all.subList(Math.max(0, all.size() - ENTRIES), all.size());
+  }
+}

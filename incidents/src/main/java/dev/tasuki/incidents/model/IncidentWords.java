@@ -1,0 +1,109 @@
+package dev.tasuki.incidents.model;
+
+import dev.tasuki.incidents.model.IncidentEntry.Kind;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** One sentence for users about an entry, a notice or an obstacle. It is data, and not escaped. */
+public final class IncidentWords {
+  /** Without a key, only these are Tasuki's own English; users and authors wrote the others. */
+  private static final Set<Kind> SAID_BY_TASUKI =
+      Set.of(Kind.RUN_ASKS, Kind.RUN_HELD, Kind.RUN_ENDED, Kind.UNDELIVERED);
+
+  private IncidentWords() {}
+
+  /** Names these runs by title and target, and any other run by its id. */
+  public static String entry(IncidentEntry entry, List<IncidentRun> runs, Locale language) {
+    Messages texts = Messages.of(IncidentWords.class, language);
+    String by =
+        entry.by().isEmpty()
+            ? "Tasuki"
+            : IncidentRecord.runOf(entry.by()).map(run -> run.split(":", -1)[0]).orElse(entry.by());
+    String subject = subject(entry, runs, texts);
+    String key = "entry." + entry.kind().word();
+    if (subject.isEmpty() && (entry.kind() == Kind.COMMAND_TAKEN || entry.kind() == Kind.FACT)) {
+      key += ".plain";
+    }
+    return with(texts.text(key, by, subject), detail(entry, language));
+  }
+
+  /** The entry that adds a run keeps its id, and so says which id the title stands for. */
+  private static String subject(IncidentEntry entry, List<IncidentRun> runs, Messages texts) {
+    if (entry.kind() == Kind.PHASE) {
+      return texts.text("phase." + entry.subject());
+    }
+    return runs.stream()
+        .filter(run -> run.id().equals(entry.subject()) && entry.kind() != Kind.RUN_JOINED)
+        .map(run -> texts.text("run", run.title(), run.target()))
+        .findFirst()
+        .orElse(entry.subject());
+  }
+
+  private static String detail(IncidentEntry entry, Locale language) {
+    Text detail = entry.detail();
+    if (detail.isUnkeyed() && !SAID_BY_TASUKI.contains(entry.kind())) {
+      return entry.text();
+    }
+    Messages states = Messages.of(RunState.class, language);
+    return detail
+        .argumentOf("now.ended", 0)
+        .filter(_ -> entry.kind() == Kind.RUN_ENDED)
+        .map(state -> detail.replace(state, Text.literal(states.text("run." + state))))
+        .orElse(detail)
+        .in(language);
+  }
+
+  /** It begins with the incident, and with TRAINING in a drill; times are in the given zone. */
+  public static String notice(
+      IncidentView view, IncidentNotice notice, Locale language, ZoneId zone) {
+    Messages texts = Messages.of(IncidentWords.class, language);
+    String due =
+        notice
+            .due()
+            .map(
+                DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ENGLISH).withZone(zone)
+                    ::format)
+            .orElse("");
+    String what =
+        notice
+            .entry()
+            .map(entry -> entry(entry, view.runs(), language))
+            .orElseGet(
+                () ->
+                    with(
+                        texts.text(
+                            "notice." + notice.kind().word(),
+                            view.opening().title(),
+                            notice.subject(),
+                            due,
+                            view.id()),
+                        notice.text()));
+    return (view.opening().drill() ? texts.text("training") + " " : "")
+        + view.id()
+        + " "
+        + view.severity()
+        + ": "
+        + what;
+  }
+
+  public static String obstacle(IncidentView.Obstacle obstacle, Locale language) {
+    return with(
+        Messages.of(IncidentWords.class, language)
+            .text("obstacle." + obstacle.cause().word(), obstacle.id(), obstacle.run()),
+        obstacle.text());
+  }
+
+  public static String phase(IncidentPhase phase, Locale language) {
+    return Messages.of(IncidentWords.class, language).text("phase." + phase.word());
+  }
+
+  private static String with(String sentence, String text) {
+    return text.isEmpty() ? sentence : sentence + ": " + text;
+  }
+}

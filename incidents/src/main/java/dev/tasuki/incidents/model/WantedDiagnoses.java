@@ -1,0 +1,35 @@
+package dev.tasuki.incidents.model;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a run asks a starter to have diagnosed for its incident.
+ *
+ * @param candidates the best first, each the id of a runbook and then {@code NAME=VALUE} for its
+ *     parameters
+ * @param known {@code NAME=VALUE} for any candidate that requires such a parameter
+ */
+public record WantedDiagnoses(
+    String run, String incident, List<String> candidates, List<String> known) {
+  /** The type of the workflow that takes it to a starter. */
+  public static final String TYPE = "tasuki-diagnoses";
+
+  public WantedDiagnoses {
+    candidates = List.copyOf(candidates);
+    known = List.copyOf(known);
+  }
+
+  /** The values of those words that are {@code NAME=VALUE}. */
+  public static SortedMap<String, Object> values(List<String> words) {
+    SortedMap<String, Object> values = new TreeMap<>();
+    for (String word : words) {
+      String[] sides = word.split("=", 2);
+      if (sides.length == 2) {
+        values.put(sides[0], sides[1]);
+      }
+    }
+    return values;
+  }
+}

@@ -1,0 +1,82 @@
+package dev.tasuki.incidents.report;
+
+import dev.tasuki.incidents.report.IncidentMetrics.Spread;
+import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.incidents.text.Wording;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The metrics of a period in words. */
+public final class MetricsText {
+  private MetricsText() {}
+
+  public static IncidentText of(IncidentMetrics figures, Locale language, ZoneId zone) {
+    Wording words = new Wording(language, zone);
+    List<IncidentText.Section> sections = new ArrayList<>();
+    sections.add(
+        words.section(
+            "figures.all",
+            Wording.all(
+                Stream.of(words.text("figures.count", figures.incidents(), figures.drills())),
+                times(figures.times(), words),
+                Stream.of(
+                    words.text(
+                        "figures.todos",
+                        figures.todos(),
+                        figures.todosInTime(),
+                        figures.todosOverdue())))));
+    for (IncidentMetrics.OfSeverity one : figures.severities()) {
+      sections.add(
+          new IncidentText.Section(
+              one.severity().word(),
+              Wording.all(
+                      Stream.of(words.text("figures.incidents", one.incidents())),
+                      times(one.times(), words))
+                  .toList()));
+    }
+    sections.add(
+        words.section(
+            "figures.runbooks",
+            figures.runbooks().stream()
+                .map(
+                    it ->
+                        words.text(
+                            "figures.runbook",
+                            it.runbook(),
+                            it.runs(),
+                            it.executions(),
+                            it.succeeded(),
+                            it.undone()))));
+    sections.add(
+        words.section(
+            "figures.people",
+            figures.people().stream()
+                .map(
+                    it ->
+                        words.text(
+                            "figures.person",
+                            it.person(),
+                            it.incidents(),
+                            it.inCommand(),
+                            it.callsAnswered(),
+                            it.atNight(),
+                            it.decisions()))));
+    return new IncidentText(
+        words.text("figures.headline", figures.from(), figures.until()), sections);
+  }
+
+  private static Stream<String> times(List<Spread> times, Wording words) {
+    return times.stream()
+        .map(
+            it ->
+                words.text(
+                    "figures.time",
+                    words.text("time." + it.name()),
+                    it.median(),
+                    it.p90(),
+                    it.incidents()));
+  }
+}

@@ -1,0 +1,76 @@
+package dev.tasuki.incidents.report;
+
+import dev.tasuki.incidents.model.IncidentWords;
+import dev.tasuki.incidents.report.ReportedChange.Fate;
+import dev.tasuki.incidents.text.Wording;
+import dev.tasuki.values.message.ShortText;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A report in three lines: what happened, why, and how it stands. */
+record ReportOverview(IncidentReport report, Wording words) {
+  private static final int TEXT = 200;
+  private static final int NAMED = 3;
+
+  List<String> lines() {
+    return List.of(happened(), words.text("report.why", written(report.cause())), stands());
+  }
+
+  private String happened() {
+    return words.text(
+        "report.happened",
+        report.title(),
+        report.severity(),
+        report.detected(),
+        report
+            .timeTaken()
+            .resolve()
+            .map(span -> words.text("report.happened.resolved", span))
+            .orElse(words.text("report.happened.unresolved")),
+        written(report.scope().text()));
+  }
+
+  private String written(String text) {
+    return text.isBlank()
+        ? words.text("report.unfilled")
+        : ShortText.of(String.join(" ", text.strip().lines().toList()), TEXT);
+  }
+
+  private String stands() {
+    List<String> standing =
+        report.changes().stream()
+            .filter(it -> it.fate().stands())
+            .map(it -> words.text("report.quoted", it.what()))
+            .toList();
+    List<String> named =
+        Wording.all(
+                standing.stream().limit(NAMED),
+                standing.size() > NAMED
+                    ? Stream.of(words.text("report.more", standing.size() - NAMED))
+                    : Stream.empty())
+            .toList();
+    List<String> others =
+        Wording.all(
+                count("taken-back", Fate::takenBack),
+                count("settled", Fate.SETTLED::equals),
+                count("unknown", Fate.UNKNOWN::equals))
+            .toList();
+    String changes =
+        named.isEmpty()
+            ? words.text("report.stands.none")
+            : words.text("report.stands.some", named);
+    return words.text(
+        report.signature().isPresent() ? "report.stands" : "report.stands.draft",
+        IncidentWords.phase(report.phase(), words.language()),
+        others.isEmpty() ? changes : words.text("noted", changes, others),
+        report.left().size()
+            + report.missing().size()
+            + report.prevention().stream().filter(it -> it.done().isEmpty()).count());
+  }
+
+  private Stream<String> count(String name, Predicate<Fate> which) {
+    long count = report.changes().stream().map(ReportedChange::fate).filter(which).count();
+    return count == 0 ? Stream.empty() : Stream.of(words.text("report.count." + name, count));
+  }
+}

@@ -1,0 +1,199 @@
+package dev.tasuki.incidents.report;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.tasuki.incidents.model.IncidentEntry;
+import dev.tasuki.incidents.model.IncidentEntry.Kind;
+import dev.tasuki.incidents.model.IncidentRun;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.text.Bookkeeping;
+import dev.tasuki.runs.view.CleanUp;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.message.ShortText;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * One change of a run, and what has become of it as far as the record tells.
+ *
+ * @param by who settled it; otherwise empty
+ * @param detail the proof of who settled it, or the title of its clean-up; otherwise empty
+ */
+public record ReportedChange(
+    Instant at,
+    String what,
+    String target,
+    String run,
+    List<String> approvedBy,
+    Fate fate,
+    String by,
+    String detail) {
+  /** The longest that an incident takes as found. */
+  private static final int LINE = 300;
+
+  /** The incident counts what these put in place as a cleanup item, until it is gone. */
+  private static final Set<String> WATCHED =
+      Set.of(
+          "alertmanager.silence",
+          "argocd.pause-autosync",
+          "aws.ec2.isolate-instance",
+          "aws.iam.contain-principal",
+          "kubernetes.quarantine");
+
+  public ReportedChange {
+    approvedBy = List.copyOf(approvedBy);
+  }
+
+  /** What has become of a change. */
+  public enum Fate {
+    STANDS,
+    /** Its run did not come to a good end, and did not take it back. */
+    STANDS_AFTER_FAILURE,
+    UNDO_FAILED,
+    /** The step of a {@code finally} that ends it has not been done. */
+    NOT_CLEANED_UP,
+    UNDONE,
+    CLEANED_UP,
+    /** A later run removed it, or a scan no longer found it. */
+    GONE,
+    /** A person has said how it was dealt with. */
+    SETTLED,
+    UNKNOWN;
+
+    @JsonValue
+    public String word() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public boolean stands() {
+      return switch (this) {
+        case STANDS, STANDS_AFTER_FAILURE, UNDO_FAILED, NOT_CLEANED_UP -> true;
+        case UNDONE, CLEANED_UP, GONE, SETTLED, UNKNOWN -> false;
+      };
+    }
+
+    public boolean takenBack() {
+      return this == UNDONE || this == CLEANED_UP || this == GONE;
+    }
+  }
+
+  /** How a closing run names a change whose clean-up was not done, and responders settle it. */
+  public static String leftover(IncidentRun run, RunView.Change change) {
+    return ShortText.of(change.what() + " (" + run.id() + ")", LINE);
+  }
+
+  /** All changes of systems in an incident, the oldest first. */
+  static List<ReportedChange> of(IncidentView view) {
+    return Stream.concat(
+            view.runs().stream()
+                .flatMap(
+                    run ->
+                        Bookkeeping.realChanges(run)
+                            .filter(change -> !toldByChild(view, run, change))
+                            .map(change -> of(view, run, change))),
+            onlyInTheLog(view))
+        .sorted(Comparator.comparing(ReportedChange::at))
+        .toList();
+  }
+
+  private static boolean toldByChild(IncidentView view, IncidentRun run, RunView.Change change) {
+    String child = run.id() + ":" + change.path().replace('/', '.');
+    return change.undo() != UndoState.DEBT
+        && view.runs().stream().anyMatch(it -> it.id().equals(child));
+  }
+
+  private static ReportedChange of(IncidentView view, IncidentRun run, RunView.Change change) {
+    Fate fate = fate(view, run, change);
+    Optional<IncidentEntry> settled =
+        fate.takenBack() && fate != Fate.GONE ? Optional.empty() : settled(view, run, change);
+    return new ReportedChange(
+        change.at(),
+        change.what(),
+        run.target(),
+        run.id(),
+        change.approvedBy(),
+        settled.isPresent() ? Fate.SETTLED : fate,
+        settled.map(IncidentEntry::by).orElse(""),
+        settled.map(IncidentEntry::text).or(() -> change.cleanUp().map(CleanUp::what)).orElse(""));
+  }
+
+  /** The log names what was settled by its words, which two runs of one runbook share. */
+  private static Optional<IncidentEntry> settled(
+      IncidentView view, IncidentRun run, RunView.Change change) {
+    boolean loose =
+        change.undo() == UndoState.DEBT || !change.certain() || WATCHED.contains(change.action());
+    return IncidentReport.entries(view, Kind.SETTLED)
+        .filter(it -> !it.at().isBefore(change.at()) && !isOpen(view, run, change))
+        .filter(
+            it ->
+                it.subject().equals(leftover(run, change))
+                    || (loose && it.subject().equals(change.what())))
+        .reduce((_, last) -> last);
+  }
+
+  private static Fate fate(IncidentView view, IncidentRun run, RunView.Change change) {
+    if (change.undo() == UndoState.UNDONE) {
+      return Fate.UNDONE;
+    }
+    if (change.cleanUp().filter(CleanUp::done).isPresent()) {
+      return Fate.CLEANED_UP;
+    }
+    if (!change.certain() || change.undo() == UndoState.RUNNING) {
+      return Fate.UNKNOWN;
+    }
+    if (change.undo() == UndoState.DEBT) {
+      return Fate.UNDO_FAILED;
+    }
+    if (WATCHED.contains(change.action()) && !isOpen(view, run, change)) {
+      // A scan puts what it finds in the place of what runs have said, under words of its own.
+      return foundSomething(view) ? Fate.UNKNOWN : Fate.GONE;
+    }
+    if (change.cleanUp().isPresent()) {
+      return Fate.NOT_CLEANED_UP;
+    }
+    return run.endedBadly() ? Fate.STANDS_AFTER_FAILURE : Fate.STANDS;
+  }
+
+  private static boolean isOpen(IncidentView view, IncidentRun run, RunView.Change change) {
+    return view.obstacles().stream()
+        .anyMatch(it -> it.run().equals(run.id()) && it.text().equals(change.what()));
+  }
+
+  private static boolean foundSomething(IncidentView view) {
+    return IncidentReport.entries(view, Kind.FOUND)
+        .reduce((_, last) -> last)
+        .filter(it -> !it.subject().equals("0"))
+        .isPresent();
+  }
+
+  /** A very long incident forgets what its early runs did; its log may still have it. */
+  private static Stream<ReportedChange> onlyInTheLog(IncidentView view) {
+    return IncidentReport.entries(view, Kind.RUN_CHANGED)
+        .filter(
+            entry ->
+                view.runs().stream()
+                    .noneMatch(run -> run.id().equals(entry.subject()) && !run.changes().isEmpty()))
+        .map(
+            entry ->
+                new ReportedChange(
+                    entry.at(),
+                    entry.text(),
+                    IncidentRun.starting(entry.subject(), "", entry.at()).target(),
+                    entry.subject(),
+                    List.of(),
+                    IncidentReport.entries(view, Kind.RUN_UNDONE)
+                            .anyMatch(
+                                it ->
+                                    it.subject().equals(entry.subject())
+                                        && it.text().equals(entry.text()))
+                        ? Fate.UNDONE
+                        : Fate.UNKNOWN,
+                    "",
+                    ""));
+  }
+}

@@ -1,0 +1,33 @@
+package dev.tasuki.incidents.text;
+
+import dev.tasuki.incidents.model.IncidentRun;
+import dev.tasuki.runs.view.RunView;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Actions that record something or tell users, and change no system that an incident is about. */
+public final class Bookkeeping {
+  private static final List<String> FAMILIES =
+      List.of("incident.", "ticket.", "people.", "slack.", "pager.", "mail.", "phone.");
+
+  private Bookkeeping() {}
+
+  public static boolean is(String action) {
+    return FAMILIES.stream().anyMatch(action::startsWith);
+  }
+
+  /** Whether the action changes a system, also by hand. */
+  public static boolean changesSystem(String action) {
+    return !is(action) || action.equals("people.task");
+  }
+
+  /** Whether the run only leads the incident itself, such as its first response or its closing. */
+  public static boolean is(IncidentRun run) {
+    return run.runbook().startsWith("incident-") && realChanges(run).findAny().isEmpty();
+  }
+
+  /** The changes of a run without those. */
+  public static Stream<RunView.Change> realChanges(IncidentRun run) {
+    return run.changes().stream().filter(change -> changesSystem(change.action()));
+  }
+}

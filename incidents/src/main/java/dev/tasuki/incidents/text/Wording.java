@@ -1,0 +1,171 @@
+package dev.tasuki.incidents.text;
+
+import dev.tasuki.incidents.model.IncidentEntry;
+import dev.tasuki.incidents.model.IncidentRun;
+import dev.tasuki.incidents.model.IncidentView.DutyClock;
+import dev.tasuki.incidents.model.IncidentView.Prevention;
+import dev.tasuki.incidents.model.IncidentWords;
+import dev.tasuki.incidents.text.IncidentText.Section;
+import dev.tasuki.runs.view.LocalTimes;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The pieces that all texts about incidents share, in one language and one time zone. */
+public final class Wording {
+  private static final DateTimeFormatter MOMENT =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ENGLISH);
+  private static final DateTimeFormatter IN_LOG =
+      DateTimeFormatter.ofPattern("MM-dd HH:mm:ss", Locale.ENGLISH);
+
+  private final Locale language;
+  private final ZoneId zone;
+  private final Messages texts;
+  private final Messages ofRuns;
+
+  public Wording(Locale language, ZoneId zone) {
+    this.language = language;
+    this.zone = zone;
+    this.texts = Messages.of(Wording.class, language);
+    this.ofRuns = Messages.of(RunState.class, language);
+  }
+
+  public Locale language() {
+    return language;
+  }
+
+  /** The text of a key; texts, times and durations among the arguments are put into words. */
+  public String text(String key, Object... arguments) {
+    return texts.text(key, Arrays.stream(arguments).map(this::inWords).toArray());
+  }
+
+  private String inWords(Object argument) {
+    return switch (argument) {
+      case Text text -> LocalTimes.in(text, language, zone);
+      case Instant at -> MOMENT.format(LocalTimes.at(at, zone));
+      case Duration span -> span(span);
+      case List<?> list -> list.stream().map(this::inWords).collect(Collectors.joining(", "));
+      default -> argument.toString();
+    };
+  }
+
+  /** The two largest units, of which the second is left out where it is none. */
+  private String span(Duration span) {
+    long[] parts = {span.toDays(), span.toHoursPart(), span.toMinutesPart(), span.toSecondsPart()};
+    List<String> units = List.of("days", "hours", "minutes", "seconds");
+    int first = IntStream.range(0, 3).filter(i -> parts[i] > 0).findFirst().orElse(3);
+    return IntStream.range(first, Math.min(first + 2, parts.length))
+        .filter(i -> i == first || parts[i] > 0)
+        .mapToObj(i -> text("span." + units.get(i), Math.max(0, parts[i])))
+        .collect(Collectors.joining(" "));
+  }
+
+  public Section section(String key, Stream<String> lines) {
+    return new Section(text(key), lines.toList());
+  }
+
+  /** The line of a key, unless its one argument is empty. */
+  public Stream<String> ifAny(String key, String argument) {
+    return argument.isBlank() ? Stream.empty() : Stream.of(text(key, argument));
+  }
+
+  /** These lines, one after the other. */
+  @SafeVarargs
+  public static Stream<String> all(Stream<String>... parts) {
+    List<String> lines = new ArrayList<>();
+    for (Stream<String> part : parts) {
+      part.forEach(lines::add);
+    }
+    return lines.stream();
+  }
+
+  /** With the word for training before it in a drill. */
+  public String headline(boolean drill, String text) {
+    return drill ? Messages.of(IncidentWords.class, language).text("training") + " " + text : text;
+  }
+
+  /** With its time before it, and its number behind it. */
+  public String entry(IncidentEntry entry, List<IncidentRun> runs) {
+    return text(
+        "entry",
+        IN_LOG.format(LocalTimes.at(entry.at(), zone)),
+        LocalTimes.in(IncidentWords.entry(entry, runs, language), zone),
+        entry.number());
+  }
+
+  public String run(IncidentRun run) {
+    boolean own = run.state().equals(IncidentRun.STARTING) || run.state().equals(IncidentRun.GONE);
+    String state = own ? text("run." + run.state()) : ofRuns.text("run." + run.state());
+    String mode = run.mode().isEmpty() ? "" : text("run.mode", run.mode());
+    return with(text("run", run.id(), mode, state), inWords(run.result()));
+  }
+
+  public String change(IncidentRun run, RunView.Change change) {
+    List<String> notes = new ArrayList<>();
+    if (!change.approvedBy().isEmpty()) {
+      notes.add(text("change.approved", change.approvedBy()));
+    }
+    if (!change.certain()) {
+      notes.add(text("change.uncertain"));
+    }
+    if (change.undo() == UndoState.UNDONE || change.undo() == UndoState.DEBT) {
+      notes.add(ofRuns.text("undo." + change.undo().word()));
+    }
+    String what =
+        text(
+            "change", IN_LOG.format(LocalTimes.at(change.at(), zone)), run.target(), change.what());
+    return notes.isEmpty() ? what : text("noted", what, notes);
+  }
+
+  public String duty(DutyClock clock) {
+    String what =
+        text("duty", clock.duty().recipient(language), clock.duty().name(), clock.deadline());
+    return clock
+        .answered()
+        .map(
+            said ->
+                text(
+                    clock.waived()
+                        ? "duty.waived"
+                        : said.at().isAfter(clock.deadline()) ? "duty.late" : "duty.made",
+                    what,
+                    said.by(),
+                    said.at(),
+                    said.text()))
+        .orElseGet(() -> text("duty.open", what));
+  }
+
+  public String todo(Prevention todo) {
+    List<String> notes =
+        new ArrayList<>(
+            List.of(todo.owner(), text("todo.due", LocalDate.ofInstant(todo.due(), zone))));
+    ifAny("todo.ticket", todo.ticket()).forEach(notes::add);
+    notes.add(todo.done().map(done -> text("todo.done", done.at())).orElse(text("todo.open")));
+    return text("noted", text("todo", todo.number(), todo.what()), notes);
+  }
+
+  /** The line that names the fields of the report that responders have yet to fill in. */
+  public Stream<String> missing(List<String> fields) {
+    return fields.isEmpty()
+        ? Stream.empty()
+        : Stream.of(text("missing", fields.stream().map(name -> text("field." + name)).toList()));
+  }
+
+  static String with(String head, String detail) {
+    return detail.isEmpty() ? head : head + ": " + detail;
+  }
+}

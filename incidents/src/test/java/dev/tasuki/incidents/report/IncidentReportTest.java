@@ -1,0 +1,180 @@
+package dev.tasuki.incidents.report;
+
+import static dev.tasuki.incidents.model.SimulatedNight.TOKYO;
+import static dev.tasuki.incidents.model.SimulatedNight.minute;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.incidents.model.IncidentEntry.Kind;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.model.SimulatedNight;
+import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.json.Json;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class IncidentReportTest {
+  private static IncidentText text(SimulatedNight night, Locale language) {
+    return ReportText.of(IncidentReport.of(night.view()), language, TOKYO);
+  }
+
+  private static List<String> lines(IncidentText text, String heading) {
+    return text.sections().stream()
+        .filter(it -> it.heading().equals(heading))
+        .findFirst()
+        .orElseThrow()
+        .lines();
+  }
+
+  @Test
+  void allTenFieldsAreThereAlsoWhereNothingIsKnown() {
+    IncidentText text = text(new SimulatedNight(), Locale.JAPANESE);
+    assertThat(text.sections())
+        .extracting(IncidentText.Section::heading)
+        .containsSequence(
+            "1. 発生日時",
+            "2. 検知日時",
+            "3. 原因",
+            "4. 影響範囲",
+            "5. 対応経緯",
+            "6. 所要時間",
+            "7. 復旧内容",
+            "8. 再発防止策",
+            "9. 証跡",
+            "10. 外部・社内への報告履歴");
+    assertThat(lines(text, "3. 原因")).containsExactly("未記入");
+    assertThat(lines(text, "概要")).hasSize(3).last().asString().contains("ドラフト");
+  }
+
+  @Test
+  void itTellsWhoDecidedWhatWasChangedAndWhatIsLeft() {
+    IncidentText text = text(SimulatedNight.whole(), Locale.ENGLISH);
+    assertThat(lines(text, "About this report"))
+        .contains("Commander: ben, from 2026-11-22 02:17 JST to 2026-11-22 02:31 JST");
+    assertThat(lines(text, "Who decided what"))
+        .hasSize(5)
+        .anyMatch(line -> line.contains("aiko approved"));
+    assertThat(lines(text, "What is left to do"))
+        .containsExactly(
+            "Action item 1: Load test before releases (@shop, due on 2026-11-29, ticket OPS-7, open)");
+    assertThat(lines(text, "7. Recovery"))
+        .hasSize(2)
+        .endsWith(
+            "11-22 02:33:00 changed on prod-a: rolls checkout back to revision 41 (approved by aiko)");
+    assertThat(lines(text, "6. Time taken"))
+        .containsExactly(
+            "Occurrence to detection: 10 min",
+            "Page to first acknowledgement: 7 min",
+            "Detection to containment: 15 min",
+            "Detection to mitigation: 30 min",
+            "Detection to resolution: 1 h 1 min");
+    assertThat(lines(text, "9. Evidence")).hasSize(2);
+    assertThat(lines(text, "10. External and internal reports").getFirst())
+        .contains("card brands", "waived by aiko", "no card data left");
+    assertThat(lines(text, "10. External and internal reports").getLast()).endsWith("(#15)");
+    assertThat(lines(text, "7. Recovery").getFirst()).endsWith("(execute) · done: It is over.");
+  }
+
+  @Test
+  void aSignedReportStaysAsItWas() {
+    SimulatedNight night = SimulatedNight.whole();
+    night.signature =
+        Optional.of(
+            new IncidentView.Signature("aiko", minute(700), night.view().revision(), "sha256:1"));
+    IncidentReport signed = IncidentReport.of(night.view());
+    night.at(700, Kind.SIGNED, "aiko", "18", "").at(900, Kind.TODO_DONE, "ben", "1", "");
+    IncidentView.Prevention todo = night.prevention.removeFirst();
+    night.prevention.add(
+        new IncidentView.Prevention(
+            1,
+            todo.what(),
+            todo.owner(),
+            todo.due(),
+            todo.ticket(),
+            todo.added(),
+            Optional.of(new IncidentView.Said("ben", minute(900), ""))));
+    assertThat(IncidentReport.of(night.view())).isEqualTo(signed);
+    assertThat(Json.read(Json.write(signed), IncidentReport.class)).isEqualTo(signed);
+  }
+
+  @Test
+  void aRelapseCountsAnewAndASkippedPhaseIsReachedWithTheNext() {
+    SimulatedNight night =
+        new SimulatedNight()
+            .at(10, Kind.PHASE, "ben", "monitoring", "")
+            .at(20, Kind.PHASE, "ben", "mitigating", "")
+            .at(50, Kind.PHASE, "ben", "resolved", "");
+    ResponseTimes times = ResponseTimes.of(night.view());
+    assertThat(times.contain()).contains(Duration.ofMinutes(10));
+    assertThat(times.mitigate()).contains(Duration.ofMinutes(50));
+    assertThat(times.detect()).isEmpty();
+  }
+
+  @Test
+  void whereAPersonOpenedItAHandOverIsNoAnswerAndAnAnswerCountsFromItsCall() {
+    SimulatedNight night =
+        new SimulatedNight()
+            .at(0, Kind.COMMAND_TAKEN, "ben", "", "")
+            .at(20, Kind.ACKNOWLEDGED, "ben", "", "")
+            .at(240, Kind.COMMAND_TAKEN, "aiko", "ben", "");
+    night.openedBy = "ben";
+    assertThat(ResponseTimes.of(night.view()).answer()).isEmpty();
+    night.at(250, Kind.CALLED, "aiko", "chie", "").at(253, Kind.ACKNOWLEDGED, "chie", "", "");
+    assertThat(ResponseTimes.of(night.view()).answer()).contains(Duration.ofMinutes(3));
+  }
+
+  @Test
+  void figuresLeaveOutDrillsAndOtherPeriods() {
+    SimulatedNight failed =
+        new SimulatedNight()
+            .at(1, Kind.ACKNOWLEDGED, "ben", "", "")
+            .at(1, Kind.COMMAND_TAKEN, "ben", "", "")
+            .at(11, Kind.PHASE, "ben", "resolved", "");
+    failed.runs.add(
+        SimulatedNight.run(
+            "release-rollback:prod-a:bbbbbbbbbb",
+            "execute",
+            "failed",
+            6,
+            UndoState.UNDONE,
+            "approve",
+            "aiko"));
+    failed.runs.add(
+        SimulatedNight.run(
+            "release-rollback:prod-a:cccccccccc",
+            "diagnose",
+            "done",
+            6,
+            UndoState.NONE,
+            "approve",
+            "aiko"));
+    SimulatedNight drill = SimulatedNight.whole();
+    drill.drill = true;
+    List<IncidentView> all = List.of(SimulatedNight.whole().view(), failed.view(), drill.view());
+
+    IncidentMetrics figures = IncidentMetrics.of(all, minute(0), minute(1), minute(20_000), TOKYO);
+
+    assertThat(List.of(figures.incidents(), figures.drills(), figures.todosOverdue()))
+        .containsExactly(2, 1, 1);
+    assertThat(figures.times())
+        .contains(
+            new IncidentMetrics.Spread("answer", 2, Duration.ofMinutes(1), Duration.ofMinutes(7)));
+    assertThat(figures.severities())
+        .extracting(IncidentMetrics.OfSeverity::severity)
+        .containsExactly(IncidentSeverity.SEV1, IncidentSeverity.SEV2);
+    assertThat(figures.runbooks())
+        .containsExactly(new IncidentMetrics.OfRunbook("release-rollback", 3, 2, 1, 1));
+    assertThat(figures.people())
+        .containsExactly(
+            new IncidentMetrics.OfPerson("aiko", 1, Duration.ofMinutes(40), 0, 0, 1),
+            new IncidentMetrics.OfPerson("ben", 2, Duration.ofMinutes(24), 2, 2, 0));
+    assertThat(MetricsText.of(figures, Locale.JAPANESE, TOKYO).plain())
+        .contains("ben: インシデント 2 件、指揮 24 分");
+    assertThat(IncidentMetrics.of(all, minute(-9), minute(0), minute(0), TOKYO).incidents())
+        .isZero();
+  }
+}

@@ -1,4 +1,0 @@
-package dev.tasuki.api;
-
-/** {@code POST /api/v1/drills/abort}. */
-public record DrillAbortRequest(String word) {}

@@ -1,4 +1,0 @@
-package dev.tasuki.api;
-
-/** {@code POST /api/v1/schedules}: pauses or resumes one. */
-public record ScheduleRequest(String id, boolean paused, String reason) {}

@@ -1,8 +1,0 @@
-/**
- * Slack's Block Kit as records, within its limits, and text that is safe to show there. Enter by
- * {@link dev.tasuki.blockkit.Block}. No Slack client comes in.
- */
-@NullMarked
-package dev.tasuki.blockkit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,75 @@
+package dev.tasuki.protocol.activity;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.protocol.pause.Standstill;
+import dev.tasuki.values.json.LeavesOutEmpty;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The details of a failure that a handler reports; they stand beside the failure's type, which is
+ * the code.
+ *
+ * @param code {@link dev.tasuki.problem.RunbookError#id}
+ * @param message for users, at most 1,000 characters
+ * @param retryAfter how long the target asked to wait
+ * @param reset of a handler that did not act since the run was reset, or Temporal's database
+ *     restored: a word that names this reset and no other
+ * @param standstill of a handler that a switch kept from acting
+ * @param auditIds as those of an {@link ActionAnswer}
+ * @param noted what the attempt had noted of its progress when it may have sent a change; empty if
+ *     it sent none. The next attempt gets it as its hint
+ * @param untouched whether the attempt surely changed nothing: it sent no change, or the target
+ *     refused each one
+ */
+@LeavesOutEmpty
+public record FailureDetails(
+    String code,
+    String message,
+    Optional<Duration> retryAfter,
+    Optional<String> reset,
+    Optional<Standstill> standstill,
+    List<String> auditIds,
+    SortedMap<String, Object> noted,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean untouched,
+    @Beside Text messageText) {
+  public FailureDetails {
+    messageText = Text.beside(Objects.requireNonNullElse(message, ""), messageText);
+    auditIds = List.copyOf(auditIds);
+    noted = Collections.unmodifiableSortedMap(new TreeMap<>(noted));
+  }
+
+  /** Of a handler that sent nothing, or to a target that keeps no audit log. */
+  public FailureDetails(
+      String code,
+      Text message,
+      Optional<Duration> retryAfter,
+      Optional<String> reset,
+      Optional<Standstill> standstill) {
+    this(
+        code,
+        message.english(),
+        retryAfter,
+        reset,
+        standstill,
+        List.of(),
+        Collections.emptySortedMap(),
+        false,
+        message);
+  }
+
+  /** The same, and what was sent and noted until then. */
+  public FailureDetails after(
+      List<String> sent, SortedMap<String, Object> progress, boolean nothingChanged) {
+    return new FailureDetails(
+        code, message, retryAfter, reset, standstill, sent, progress, nothingChanged, messageText);
+  }
+}

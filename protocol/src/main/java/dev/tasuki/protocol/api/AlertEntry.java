@@ -1,0 +1,35 @@
+package dev.tasuki.protocol.api;
+
+import java.time.Instant;
+
+/**
+ * Alerts of one name of which the same became.
+ *
+ * @param message of the last: why it started nothing, or the command that starts what is held back
+ */
+public record AlertEntry(Case what, long count, Instant first, Instant last, String message) {
+  /**
+   * What they have in common; empty text where something does not apply.
+   *
+   * @param outcome as in the metric {@code tasuki_alerts_total}
+   */
+  public record Case(
+      String integration,
+      String alert,
+      String severity,
+      String outcome,
+      String runbook,
+      String target,
+      String run) {}
+
+  /** Both as one. */
+  public AlertEntry plus(AlertEntry other) {
+    AlertEntry later = last.isAfter(other.last) ? this : other;
+    return new AlertEntry(
+        what,
+        count + other.count,
+        first.isBefore(other.first) ? first : other.first,
+        later.last,
+        later.message);
+  }
+}

@@ -1,0 +1,90 @@
+package dev.tasuki.protocol.api;
+
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.plan.PlannedStep;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * {@code POST /api/v1/plans}: what a start would do, before it is asked for.
+ *
+ * @param definitionDigest shown to a start as its {@code definition}, it starts this and no other
+ * @param parameters checked and complete
+ * @param changes the steps that may change something, in the order of the file
+ * @param steps everything that may run, as far as it is known, in the order of the file
+ * @param gates the approval requests that may be asked, and who may answer them
+ * @param open other open runs on the same target, one line for each
+ */
+public record PlanAnswer(
+    String runbook,
+    String title,
+    String definitionDigest,
+    Target target,
+    SortedMap<String, Object> parameters,
+    List<Change> changes,
+    List<PlannedStep> steps,
+    List<Question> gates,
+    List<String> open) {
+  public PlanAnswer {
+    parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+    changes = List.copyOf(changes);
+    steps = List.copyOf(steps);
+    gates = List.copyOf(gates);
+    open = List.copyOf(open);
+  }
+
+  /**
+   * One step that may change something.
+   *
+   * @param title as far as it is known before the run
+   * @param gate the approval request that is asked before it; empty if none is
+   * @param undo the action, or {@code none} with the reason, as the runbook says it
+   */
+  public record Change(
+      String step,
+      String title,
+      String action,
+      String risk,
+      Optional<String> gate,
+      String undo,
+      @Beside Text undoText) {
+    public Change {
+      undoText = Text.beside(undo, undoText);
+    }
+  }
+
+  /**
+   * A gate.
+   *
+   * @param risk the highest of what it covers
+   * @param target where that is
+   * @param approvals one entry for each approval that is needed, each by another person: the groups
+   *     of which one is enough for it
+   * @param people who may approve if this person asks for the run
+   * @param expires how long the approval request stays open
+   * @param forms of the runbook: who answers one of them may not approve
+   * @param nobody why nobody may pass it, or why it is not known yet who
+   */
+  public record Question(
+      String step,
+      String ask,
+      String risk,
+      String target,
+      List<List<String>> approvals,
+      List<String> people,
+      Optional<Duration> expires,
+      List<String> forms,
+      Optional<String> nobody) {
+    public Question {
+      approvals = approvals.stream().map(List::copyOf).toList();
+      people = List.copyOf(people);
+      forms = List.copyOf(forms);
+    }
+  }
+}

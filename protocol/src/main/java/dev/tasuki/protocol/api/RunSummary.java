@@ -1,0 +1,48 @@
+package dev.tasuki.protocol.api;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * One line of {@code GET /api/v1/runs?state=S&target=T}.
+ *
+ * @param waitsFor absent where it does not wait
+ * @param lock key of the lock that it waits for
+ */
+public record RunSummary(
+    String id,
+    String runbook,
+    String target,
+    String state,
+    String mode,
+    String requester,
+    Instant started,
+    Optional<Instant> ended,
+    String now,
+    Optional<WaitsFor> waitsFor,
+    Optional<String> lock) {
+  /** What a run waits for. */
+  public enum WaitsFor {
+    /** An answer, or an order for a held step. */
+    @JsonProperty("people")
+    PEOPLE,
+    /** A lock that another run has. */
+    @JsonProperty("lock")
+    LOCK,
+    /** A time, a condition, or what an earlier release does not say. */
+    @JsonProperty("other")
+    OTHER
+  }
+
+  /** Header of a list that goes on: the number of its next page. */
+  public static final String NEXT_PAGE = "Tasuki-Next-Page";
+
+  /** Header of a list that is cut: how many entries come after it. */
+  public static final String LEFT_OUT = "Tasuki-Left-Out";
+
+  /**
+   * Header of a list that may lack old runs: the search attribute that Temporal's namespace lacks.
+   */
+  public static final String MISSING_ATTRIBUTE = "Tasuki-Missing-Attribute";
+}

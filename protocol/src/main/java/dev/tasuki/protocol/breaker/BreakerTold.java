@@ -1,0 +1,8 @@
+package dev.tasuki.protocol.breaker;
+
+/**
+ * Users were told.
+ *
+ * @param message where, as the channel knows it
+ */
+public record BreakerTold(String message) {}

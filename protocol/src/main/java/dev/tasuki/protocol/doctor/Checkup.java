@@ -1,0 +1,22 @@
+package dev.tasuki.protocol.doctor;
+
+import dev.tasuki.protocol.doctor.Diagnosis.Condition;
+import java.util.List;
+
+/** Looks at one part. It may take its time: {@link Checkups} does not wait longer than it wants. */
+public interface Checkup {
+  /** The key of tasuki.yml that it is about, such as {@code clusters.prod-a}. */
+  String part();
+
+  /** How bad it is when this part cannot be looked at. */
+  default Condition unseen() {
+    return Condition.DEGRADED;
+  }
+
+  /**
+   * What it finds.
+   *
+   * @throws dev.tasuki.problem.RunbookException when it cannot look; the message is told
+   */
+  List<Diagnosis> look();
+}

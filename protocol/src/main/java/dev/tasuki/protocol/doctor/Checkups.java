@@ -1,0 +1,113 @@
+package dev.tasuki.protocol.doctor;
+
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.problem.ErrorText;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Looks at all parts at once, each for a bounded time, so that a dead one holds up no other. */
+public final class Checkups {
+  private final Duration longest;
+  private final Messages messages;
+  private final Locale language;
+
+  /** One that hangs is not begun a second time. */
+  private final Map<Checkup, CompletableFuture<List<Diagnosis>>> underWay =
+      new ConcurrentHashMap<>();
+
+  /**
+   * With so much time for all together.
+   *
+   * @param language of what is told
+   */
+  public Checkups(Duration longest, Locale language) {
+    this.longest = longest;
+    this.messages = Messages.of(Checkups.class, language);
+    this.language = language;
+  }
+
+  /** What they find, in their order. One that is late is left behind, and told to be so. */
+  public List<Diagnosis> run(List<? extends Checkup> checkups) {
+    return together(each(checkups));
+  }
+
+  /**
+   * The same for who asks only once: what is wrong is looked at again when the others are done, and
+   * the second answer counts. A request that was lost, or a machine that was busy, is no fault.
+   */
+  public List<Diagnosis> runAndConfirm(List<? extends Checkup> checkups) {
+    Map<Checkup, List<Diagnosis>> found = each(checkups);
+    found.putAll(
+        each(
+            found.entrySet().stream()
+                .filter(one -> one.getValue().stream().anyMatch(Diagnosis::wrong))
+                .map(Map.Entry::getKey)
+                .toList()));
+    return together(found);
+  }
+
+  private static List<Diagnosis> together(Map<Checkup, List<Diagnosis>> found) {
+    return found.values().stream().flatMap(List::stream).toList();
+  }
+
+  private Map<Checkup, List<Diagnosis>> each(List<? extends Checkup> checkups) {
+    long until = System.nanoTime() + longest.toNanos();
+    checkups.forEach(
+        checkup ->
+            underWay.compute(
+                checkup,
+                (_, before) -> before == null || before.isDone() ? begun(checkup) : before));
+    Map<Checkup, List<Diagnosis>> found = new LinkedHashMap<>();
+    for (Checkup checkup : checkups) {
+      found.put(
+          checkup,
+          await(checkup, underWay.getOrDefault(checkup, new CompletableFuture<>()), until));
+    }
+    return found;
+  }
+
+  private CompletableFuture<List<Diagnosis>> begun(Checkup checkup) {
+    CompletableFuture<List<Diagnosis>> found = new CompletableFuture<>();
+    Thread.ofVirtual().name("checkup " + checkup.part()).start(() -> look(checkup, found));
+    return found;
+  }
+
+  private void look(Checkup checkup, CompletableFuture<List<Diagnosis>> found) {
+    try {
+      found.complete(checkup.look());
+    } catch (RunbookException e) {
+      String message = ErrorText.of(e.error(), String.valueOf(e.getMessage()), language);
+      found.complete(List.of(unseen(checkup, message + " (" + e.error().id() + ")")));
+    } catch (RuntimeException e) {
+      found.completeExceptionally(e);
+    }
+  }
+
+  private List<Diagnosis> await(
+      Checkup checkup, CompletableFuture<List<Diagnosis>> found, long until) {
+    try {
+      return found.get(Math.max(0, until - System.nanoTime()), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      return List.of(unseen(checkup, messages.text("late", longest.toSeconds())));
+    } catch (ExecutionException e) {
+      return List.of(unseen(checkup, messages.text("failed", String.valueOf(e.getCause()))));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return List.of(unseen(checkup, messages.text("interrupted")));
+    }
+  }
+
+  private static Diagnosis unseen(Checkup checkup, String why) {
+    return new Diagnosis(checkup.part(), checkup.unseen(), why, Optional.empty());
+  }
+}

@@ -1,0 +1,64 @@
+package dev.tasuki.protocol.doctor;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Optional;
+
+/**
+ * How one thing is that Tasuki needs.
+ *
+ * @param part the key of tasuki.yml that it is about, such as {@code clusters.prod-a}
+ * @param text what is so, or what is wrong; never a secret
+ * @param mend what to do next
+ */
+public record Diagnosis(String part, Condition condition, String text, Optional<String> mend) {
+  /** Best first. */
+  public enum Condition {
+    @JsonProperty("good")
+    GOOD,
+    /** Not checked: tasuki.yml or the command leaves it out, or it could not be checked. */
+    @JsonProperty("left-out")
+    LEFT_OUT,
+    /** Wrong; worker and starter work, and something that users count on does not. */
+    @JsonProperty("degraded")
+    DEGRADED,
+    /** Wrong; a worker or a starter cannot work. */
+    @JsonProperty("broken")
+    BROKEN
+  }
+
+  public static Diagnosis good(String part, String text) {
+    return new Diagnosis(part, Condition.GOOD, text, Optional.empty());
+  }
+
+  public static Diagnosis leftOut(String part, String why) {
+    return new Diagnosis(part, Condition.LEFT_OUT, why, Optional.empty());
+  }
+
+  /** It should have been checked and could not be; {@code mend} says how it can be. */
+  public static Diagnosis unknown(String part, String why, String mend) {
+    return new Diagnosis(part, Condition.LEFT_OUT, why, Optional.of(mend));
+  }
+
+  public static Diagnosis degraded(String part, String text, String mend) {
+    return new Diagnosis(part, Condition.DEGRADED, text, Optional.of(mend));
+  }
+
+  public static Diagnosis broken(String part, String text, String mend) {
+    return new Diagnosis(part, Condition.BROKEN, text, Optional.of(mend));
+  }
+
+  /** Whether somebody has something to fix. */
+  public boolean wrong() {
+    return condition.compareTo(Condition.LEFT_OUT) > 0;
+  }
+
+  /** Whether a check was tried and gave no answer. */
+  public boolean unanswered() {
+    return condition == Condition.LEFT_OUT && mend.isPresent();
+  }
+
+  /** In one line, for logs and for the answer of a probe. */
+  public String line() {
+    return part + ": " + text + mend.map(what -> "; " + what).orElse("");
+  }
+}

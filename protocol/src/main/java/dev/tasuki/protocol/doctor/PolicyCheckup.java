@@ -1,0 +1,93 @@
+package dev.tasuki.protocol.doctor;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.TasukiConfiguration.Allowance;
+import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.values.message.Messages;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Whether the policy has a rule for each environment that a cluster or an account is of. */
+public final class PolicyCheckup implements Checkup {
+  private static final String GATES = "policy.gates";
+  private static final String MAY = "policy.may";
+
+  private final TasukiConfiguration configuration;
+  private final Messages messages;
+
+  public PolicyCheckup(TasukiConfiguration configuration, Locale language) {
+    this.configuration = configuration;
+    this.messages = Messages.of(PolicyCheckup.class, language);
+  }
+
+  @Override
+  public String part() {
+    return "policy";
+  }
+
+  @Override
+  public List<Diagnosis> look() {
+    List<String> environments =
+        Stream.concat(
+                configuration.clusters().values().stream().map(Cluster::environment),
+                configuration.accounts().values().stream().map(Account::environment))
+            .distinct()
+            .sorted()
+            .toList();
+    if (environments.isEmpty()) {
+      return List.of(Diagnosis.leftOut(part(), messages.text("policy.nowhere")));
+    }
+    List<Diagnosis> found = new ArrayList<>();
+    for (String environment : environments) {
+      List<String> ungated = ungated(environment);
+      if (!ungated.isEmpty()) {
+        found.add(
+            Diagnosis.degraded(
+                GATES,
+                messages.text("policy.gates", environment, String.join(", ", ungated)),
+                messages.text("policy.gates.fix", environment)));
+      }
+      if (!executable(environment)) {
+        found.add(
+            Diagnosis.degraded(
+                MAY,
+                messages.text("policy.may", environment),
+                messages.text("policy.may.fix", environment)));
+      }
+    }
+    return found.isEmpty()
+        ? List.of(
+            Diagnosis.good(part(), messages.text("policy.good", String.join(", ", environments))))
+        : found;
+  }
+
+  /** Risks of which nobody could let a step pass there. */
+  private List<String> ungated(String environment) {
+    return Arrays.stream(Risk.values())
+        .filter(Risk::changes)
+        .map(Risk::word)
+        .filter(
+            risk ->
+                configuration.policy().gates().stream()
+                    .noneMatch(
+                        rule -> fits(rule.risks(), risk) && fits(rule.environments(), environment)))
+        .toList();
+  }
+
+  private boolean executable(String environment) {
+    return configuration.policy().may().stream()
+        .filter(rule -> rule.verbs().contains(Verb.EXECUTE.word()))
+        .map(Allowance::environments)
+        .anyMatch(named -> fits(named, environment));
+  }
+
+  private static boolean fits(List<String> named, String one) {
+    return named.isEmpty() || named.contains(one);
+  }
+}

@@ -1,0 +1,110 @@
+package dev.tasuki.protocol.doctor;
+
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.protocol.doctor.Diagnosis.Condition;
+import dev.tasuki.runbook.library.Library;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.problem.ProblemText;
+import dev.tasuki.values.problem.Severity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Whether the runbooks can be loaded; each file that is left out is told with its first error. */
+public final class RunbooksCheckup implements Checkup {
+  private static final String PART = "runbooks";
+
+  private final TasukiConfiguration configuration;
+  private final Locale language;
+
+  public RunbooksCheckup(TasukiConfiguration configuration, Locale language) {
+    this.configuration = configuration;
+    this.language = language;
+  }
+
+  @Override
+  public String part() {
+    return PART;
+  }
+
+  @Override
+  public Condition unseen() {
+    return Condition.BROKEN;
+  }
+
+  @Override
+  public List<Diagnosis> look() {
+    Library library = Library.load(configuration, StandardCatalogue.get());
+    List<Diagnosis> found = new ArrayList<>();
+    found.add(
+        Diagnosis.good(
+            PART,
+            Messages.of(RunbooksCheckup.class, language)
+                .text("runbooks.good", library.runbooks().size())));
+    found.addAll(findings(library, language));
+    return found;
+  }
+
+  /** The files that are left out, and those that replace a shipped one without saying so. */
+  public static List<Diagnosis> findings(Library library, Locale language) {
+    List<Diagnosis> found = new ArrayList<>(leftOut(library, language));
+    for (Problem problem : library.silentReplacements()) {
+      found.add(
+          Diagnosis.degraded(
+              PART,
+              problem.place().file() + ": " + ProblemText.in(problem.message(), language),
+              ProblemText.in(problem.hint().orElseThrow(), language)));
+    }
+    return found;
+  }
+
+  /** One for each file of a library that is left out; those of the shipped library are one. */
+  public static List<Diagnosis> leftOut(Library library, Locale language) {
+    Messages messages = Messages.of(RunbooksCheckup.class, language);
+    SortedMap<String, List<Problem>> own = new TreeMap<>();
+    SortedMap<String, List<Problem>> shipped = new TreeMap<>();
+    for (Problem problem : library.problems()) {
+      if (problem.severity() == Severity.ERROR) {
+        String file = problem.place().file();
+        (Library.isShipped(file) ? shipped : own)
+            .computeIfAbsent(file, _ -> new ArrayList<>())
+            .add(problem);
+      }
+    }
+    List<Diagnosis> found = new ArrayList<>();
+    own.forEach(
+        (file, problems) ->
+            found.add(
+                Diagnosis.degraded(
+                    PART,
+                    messages.text("runbooks.out", file, told(problems.getFirst(), messages)),
+                    messages.text("runbooks.out.fix", file))));
+    if (!shipped.isEmpty()) {
+      Problem first = shipped.sequencedValues().getFirst().getFirst();
+      found.add(
+          Diagnosis.degraded(
+              PART,
+              messages.text(
+                  "runbooks.shipped",
+                  shipped.size(),
+                  shipped.firstKey(),
+                  ProblemText.in(first.message(), language)),
+              first
+                  .hint()
+                  .map(hint -> ProblemText.in(hint, language))
+                  .orElseGet(() -> messages.text("runbooks.shipped.fix"))));
+    }
+    return found;
+  }
+
+  private static String told(Problem problem, Messages messages) {
+    String message = ProblemText.in(problem.message(), messages.language());
+    return problem.place().line() == 0
+        ? message
+        : messages.text("runbooks.line", problem.place().line(), message);
+  }
+}

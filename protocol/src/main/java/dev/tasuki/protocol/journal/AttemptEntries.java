@@ -1,0 +1,108 @@
+package dev.tasuki.protocol.journal;
+
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.values.json.Json;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** The entries that a worker makes of one call of a handler. */
+public record AttemptEntries(String action, ActionCall call) {
+  /** Before a change, with the users whose signatures the worker verified. */
+  public JournalEntry intent(String requester, List<String> approvers) {
+    Map<String, Object> details =
+        new TreeMap<>(
+            Map.of(
+                "input",
+                call.input(),
+                "place",
+                call.target(),
+                "requester",
+                requester,
+                "approvers",
+                approvers));
+    call.approval().ifPresent(proof -> details.put("question", proof.question().digest()));
+    return entry(
+        intentId(),
+        "intent",
+        SignedEntries.withReason(action, String.join(", ", approvers)),
+        details);
+  }
+
+  public JournalEntry outcome(ActionAnswer answer) {
+    Map<String, Object> details = new TreeMap<>(Map.of("answer", Json.digest(answer.output())));
+    answer.evidence().ifPresent(digest -> details.put(RunEntries.SEALED, digest));
+    return outcome(answer.changed() ? "changed" : "unchanged", "", answer.auditIds(), details);
+  }
+
+  public JournalEntry outcome(FailureDetails failure) {
+    boolean definite =
+        RunbookError.byId(failure.code()).filter(error -> error.category().definite()).isPresent();
+    String result = definite ? "failed" : "unknown";
+    return outcome(
+        failure.untouched() ? "not-done" : result,
+        failure.code() + " " + failure.message(),
+        failure.auditIds(),
+        new TreeMap<>());
+  }
+
+  private JournalEntry outcome(
+      String result, String why, List<String> auditIds, Map<String, Object> details) {
+    details.putAll(Map.of("intent", intentId(), "result", result, "auditIds", auditIds));
+    return entry(
+        UUID.randomUUID().toString(),
+        "outcome",
+        SignedEntries.withReason(action + ": " + result, why),
+        details);
+  }
+
+  /** What was found out about a lost attempt. */
+  public JournalEntry probe(ProbeAnswer answer) {
+    String found =
+        switch (answer) {
+          case ProbeAnswer.Happened _ -> "happened";
+          case ProbeAnswer.DidNotHappen no ->
+              SignedEntries.withReason("did-not-happen", no.because());
+          case ProbeAnswer.CannotTell unsure ->
+              SignedEntries.withReason("cannot-tell", unsure.because());
+        };
+    return entry(
+        JournalEntry.shortDigest(intentId() + found), "probe", action + ": " + found, Map.of());
+  }
+
+  /** Of the call alone: it is the same when Temporal is set back, or somebody copies the call. */
+  private String intentId() {
+    return JournalEntry.shortDigest(
+        Json.write(
+            List.of(
+                call.run(),
+                call.step(),
+                call.group(),
+                call.attempt(),
+                call.turnedAway().orElse(0),
+                call.cleared())));
+  }
+
+  private JournalEntry entry(String id, String kind, String text, Map<String, Object> own) {
+    SortedMap<String, Object> details = new TreeMap<>(own);
+    details.putAll(Map.of("action", action, "token", call.token(), "attempt", call.attempt()));
+    return new JournalEntry(
+        id,
+        kind,
+        Instant.now(),
+        "",
+        call.run().workflowId(),
+        call.run().runbook(),
+        call.target().name(),
+        call.step(),
+        text,
+        details);
+  }
+}

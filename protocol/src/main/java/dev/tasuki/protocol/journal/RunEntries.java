@@ -1,0 +1,179 @@
+package dev.tasuki.protocol.journal;
+
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.AnswerRecord;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.view.RunView;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The entries that a run makes. Each has the same id when a workflow task is repeated.
+ *
+ * @param execution Temporal's run id, which is another one after a reset
+ */
+public record RunEntries(
+    RunReference run, String execution, String target, Verifier keys, Instant now) {
+  /** The detail that names a definition, which is attached to the journal. */
+  public static final String DEFINITION = "definition";
+
+  /** The detail that names a sealed answer in the payload store. */
+  public static final String SEALED = "sealed";
+
+  /** The detail of a start and an end that tells two runs of one id apart. */
+  public static final String FIRST_RUN_ID = "firstRunId";
+
+  public static final String START = "start";
+  public static final String END = "end";
+
+  /** A child's start names no person, since nobody signed it. A reset makes no second start. */
+  public JournalEntry start(Signed<StartRecord> signed, boolean child) {
+    StartRecord start = signed.body();
+    Map<String, Object> details =
+        SignedEntries.details(child ? Signed.unsigned(start) : signed, keys);
+    details.put(DEFINITION, start.definitionDigest());
+    details.put(FIRST_RUN_ID, run.firstRunId());
+    return entry(
+            START,
+            "",
+            "",
+            child ? "" : start.requester().name(),
+            SignedEntries.withReason(start.mode().word(), start.reason()),
+            details)
+        .once(run.firstRunId());
+  }
+
+  public JournalEntry question(RunView.Question asked) {
+    return entry(
+        "question",
+        asked.gate(),
+        asked.revision() + asked.digest(),
+        "",
+        asked.ask(),
+        Map.of("question", asked));
+  }
+
+  public JournalEntry form(RunView.Form form) {
+    return entry(
+        "form",
+        form.path(),
+        Integer.toString(form.revision()),
+        "",
+        form.text(),
+        Map.of("form", form));
+  }
+
+  public JournalEntry hold(RunView.Held held) {
+    return entry(
+        "hold",
+        held.path(),
+        Integer.toString(held.revision()),
+        "",
+        held.why(),
+        Map.of("hold", held));
+  }
+
+  public JournalEntry evidence(RunView.Evidence sealed) {
+    return entry(
+        "evidence",
+        sealed.path(),
+        sealed.digest(),
+        "",
+        sealed.title(),
+        Map.of(SEALED, sealed.digest()));
+  }
+
+  /** What a person said, and the run counts while these approval requests are open. */
+  public JournalEntry counted(Signed<?> signed, String clickId, List<RunView.Question> open) {
+    JournalEntry sent = SignedEntries.sent(signed, keys).orElseThrow();
+    String kind = signed.body() instanceof AnswerRecord ? "answer" : "command";
+    String text = sent.text();
+    if (signed.body() instanceof DecisionRecord decision) {
+      kind = decision.breakGlass() ? "break-glass" : "decision";
+      text +=
+          open.stream()
+              .filter(asked -> asked.gate().equals(decision.gate()))
+              .findFirst()
+              .map(asked -> ": " + asked.ask())
+              .orElse("");
+    }
+    return entry(
+        kind, sent.step(), sent.person() + "\n" + clickId, sent.person(), text, sent.details());
+  }
+
+  /** A decision that waited for a worker and does not count. */
+  public JournalEntry uncounted(DecisionRecord decision, String why) {
+    return entry(
+        "late-click", decision.gate(), decision.clickId(), decision.person().name(), why, Map.of());
+  }
+
+  /** An attempt of which the run does not know what it did. */
+  public JournalEntry lost(String action, ActionCall call, String why) {
+    return entry(
+        "lost",
+        call.step(),
+        call.group() + "/" + call.attempt(),
+        "",
+        action + ": " + why,
+        Map.of("token", call.token(), "attempt", call.attempt()));
+  }
+
+  public JournalEntry end(RunView view) {
+    List<String> steps =
+        view.steps().stream().map(step -> step.path() + ": " + step.state().word()).toList();
+    return entry(
+        END,
+        "",
+        view.state().word(),
+        "",
+        view.now(),
+        Map.of(
+            FIRST_RUN_ID,
+            run.firstRunId(),
+            "outcome",
+            view.state(),
+            "changes",
+            view.changes(),
+            "steps",
+            steps,
+            "outputs",
+            view.outputs(),
+            "notes",
+            view.notes()));
+  }
+
+  /**
+   * Whether an end is known to be that of the run with this first run id. Earlier releases did not
+   * write it: there the entry's id says so, unless the run went on in another execution.
+   */
+  public static boolean isEndOf(JournalEntry end, String firstRunId) {
+    String outcome = String.valueOf(end.details().get("outcome"));
+    return firstRunId.equals(end.details().get(FIRST_RUN_ID))
+        || end.id().equals(id(END, end.run(), firstRunId, "", outcome));
+  }
+
+  private static String id(String kind, String run, String execution, String step, String key) {
+    return JournalEntry.shortDigest(String.join("\n", kind, run, execution, step, key));
+  }
+
+  private JournalEntry entry(
+      String kind, String step, String key, String person, String text, Map<String, ?> details) {
+    return new JournalEntry(
+        id(kind, run.workflowId(), execution, step, key),
+        kind,
+        now,
+        person,
+        run.workflowId(),
+        run.runbook(),
+        target,
+        step,
+        text,
+        new TreeMap<>(details));
+  }
+}

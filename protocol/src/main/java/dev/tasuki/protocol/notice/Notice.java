@@ -1,0 +1,35 @@
+package dev.tasuki.protocol.notice;
+
+import dev.tasuki.problem.RunbookError;
+import java.util.Optional;
+
+/**
+ * Something that does not work as users expect, and of which they are told once.
+ *
+ * @param alert name of the alert; empty for a file
+ * @param runbook id of the runbook that the alert fits; empty for a file
+ * @param error code of the reason, if it has one
+ * @param why the reason in English, with what to do next
+ * @param command that helps
+ */
+public record Notice(
+    Kind kind,
+    String alert,
+    String runbook,
+    Optional<RunbookError> error,
+    String why,
+    String command) {
+  /** What does not work. */
+  public enum Kind {
+    /** An alert fits a runbook, and nothing could be started for it. */
+    ALERT,
+    /** A schedule cannot start its run. */
+    SCHEDULE,
+    /** The morning message: {@code why} is all of it, line by line, in the configured language. */
+    READINESS,
+    /** A file of runbooks has errors, and is not loaded. */
+    FILE,
+    /** Everything is paused, since the record of pauses and freezes was lost. */
+    SWITCHES
+  }
+}

@@ -1,0 +1,13 @@
+package dev.tasuki.protocol.notice;
+
+import dev.tasuki.incidents.model.IncidentOpening;
+import dev.tasuki.incidents.model.IncidentView;
+import java.util.List;
+
+/** Asks who has acknowledged the pages of these calls of an incident. */
+public record SentPages(
+    String incident, IncidentOpening opening, List<IncidentView.OpenCall> calls) {
+  public SentPages {
+    calls = List.copyOf(calls);
+  }
+}

@@ -1,0 +1,157 @@
+package dev.tasuki.protocol.policy;
+
+import dev.tasuki.configuration.ReadinessSettings;
+import dev.tasuki.configuration.TasukiConfiguration.Allowance;
+import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.Person;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Who may do what with runs of which runbook where. Nobody may execute without a rule that says so.
+ * Every other verb is open to whoever is authenticated, as long as no rule names it; one that does
+ * leaves it to those whom the rules name. A client of the API may do what its own entry says, and
+ * no rule counts for it.
+ */
+public final class Allowances {
+  private final List<Allowance> rules;
+  private final ApiSettings api;
+
+  /** Under which no client of the API may do anything. */
+  public Allowances(List<Allowance> rules) {
+    this(rules, ApiSettings.NONE);
+  }
+
+  public Allowances(List<Allowance> rules, ApiSettings api) {
+    this.api = api;
+    this.rules = List.copyOf(rules);
+  }
+
+  public static boolean isClient(Person person) {
+    return person.name().startsWith(ApiSettings.CLIENT);
+  }
+
+  /** Whether somebody may see a run, or anything about it. Every list and page asks this. */
+  public boolean mayView(Person person, String runbook, String target, String environment) {
+    return may(person, Verb.VIEW, runbook, environment) && mayName(person, target);
+  }
+
+  public boolean mayView(Person person, String runbook, Target target) {
+    return mayView(person, runbook, target.name(), target.environment());
+  }
+
+  /**
+   * As {@link #mayView}.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}
+   */
+  public void checkView(Person person, String runbook, String target, String environment) {
+    check(person, Verb.VIEW, runbook, environment);
+    checkTarget(person, target);
+  }
+
+  public void checkView(Person person, String runbook, Target target) {
+    checkView(person, runbook, target.name(), target.environment());
+  }
+
+  /**
+   * Keeps a client of the API to its targets.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}
+   */
+  public void checkTarget(Person person, String target) {
+    if (!mayName(person, target)) {
+      throw outOfScope(person, "targets", target);
+    }
+  }
+
+  private boolean mayName(Person person, String target) {
+    return !isClient(person)
+        || target.equals(Target.none().name())
+        || api.client(person.name())
+            .filter(client -> client.targets().contains(target))
+            .isPresent();
+  }
+
+  private static RunbookException outOfScope(Person client, String key, String value) {
+    return new RunbookException(
+        RunbookError.NOT_ALLOWED,
+        "\"%s\" has no \"%s\" among its %s; they stand under api.clients in tasuki.yml"
+            .formatted(client.name(), value, key));
+  }
+
+  public boolean may(Person person, Verb verb, String runbook, String environment) {
+    if (isClient(person)) {
+      return api.client(person.name())
+          .filter(client -> client.runbooks().contains(runbook))
+          .filter(client -> verb == Verb.VIEW || client.modes().contains(verb.word()))
+          .isPresent();
+    }
+    if (person.name().equals(ReadinessSettings.REQUESTER)) {
+      return verb == Verb.DIAGNOSE || verb == Verb.DRY_RUN;
+    }
+    List<Allowance> named =
+        rules.stream().filter(rule -> rule.verbs().contains(verb.word())).toList();
+    if (named.isEmpty() && verb != Verb.EXECUTE) {
+      return true;
+    }
+    return named.stream()
+        .filter(rule -> rule.runbooks().isEmpty() || rule.runbooks().contains(runbook))
+        .filter(rule -> rule.environments().isEmpty() || rule.environments().contains(environment))
+        .anyMatch(rule -> names(rule, person));
+  }
+
+  /**
+   * Whether there is any runbook that the person may do this with.
+   *
+   * @param environment where; anywhere if absent
+   */
+  public boolean mayAnything(Person person, Verb verb, Optional<String> environment) {
+    if (isClient(person)) {
+      return false;
+    }
+    List<Allowance> named =
+        rules.stream().filter(rule -> rule.verbs().contains(verb.word())).toList();
+    return (named.isEmpty() && verb != Verb.EXECUTE)
+        || named.stream()
+            .filter(
+                rule ->
+                    environment.isEmpty()
+                        || rule.environments().isEmpty()
+                        || rule.environments().contains(environment.get()))
+            .anyMatch(rule -> names(rule, person));
+  }
+
+  private static boolean names(Allowance rule, Person person) {
+    return rule.who().contains(person.name())
+        || rule.who().stream().anyMatch(person.groups()::contains);
+  }
+
+  /**
+   * As {@link #may}.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}
+   */
+  public void check(Person person, Verb verb, String runbook, String environment) {
+    if (!may(person, verb, runbook, environment)) {
+      if (isClient(person)) {
+        throw may(person, Verb.VIEW, runbook, environment)
+            ? outOfScope(person, "modes", verb.word())
+            : outOfScope(person, "runbooks", runbook);
+      }
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED,
+          "\"%s\" may not %s \"%s\" in environment \"%s\"; %s"
+              .formatted(
+                  person.name(),
+                  verb.word(),
+                  runbook,
+                  environment,
+                  "a rule under policy.may in tasuki.yml has to allow it"));
+    }
+  }
+}

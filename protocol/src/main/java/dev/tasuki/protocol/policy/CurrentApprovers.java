@@ -1,0 +1,47 @@
+package dev.tasuki.protocol.policy;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Group;
+import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.runs.signed.Person;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** What a signed approval is still worth after tasuki.yml has changed. */
+public final class CurrentApprovers {
+  private final People people;
+  private final Allowances allowances;
+
+  public CurrentApprovers(TasukiConfiguration configuration) {
+    this.people = configuration.people();
+    this.allowances = new Allowances(configuration.policy().may());
+  }
+
+  /**
+   * The approver with those of the signed groups that today's file confirms; empty if the person is
+   * no longer a member, or may no longer decide there.
+   *
+   * @param at when the person approved: the end of a shift or of a substitution voids nothing
+   */
+  public Optional<Person> of(Person signed, Instant at, String runbook, String environment) {
+    if (!people.members().containsKey(signed.name())) {
+      return Optional.empty();
+    }
+    List<String> listed = people.groupsOf(signed.name(), at);
+    List<String> groups =
+        signed.groups().stream()
+            .filter(group -> listed.contains(group) || keptElsewhere(group))
+            .toList();
+    return Optional.of(new Person(signed.name(), groups))
+        .filter(person -> allowances.may(person, Verb.DECIDE, runbook, environment));
+  }
+
+  /** The file does not say who is in a user group of Slack, or who commands an incident. */
+  private boolean keptElsewhere(String name) {
+    Group group = people.groups().get(name);
+    return group == null ? name.equals(IncidentView.COMMANDER) : group.slackGroup().isPresent();
+  }
+}

@@ -1,0 +1,34 @@
+package dev.tasuki.protocol.policy;
+
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.Person;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What {@code policy.may} means for incidents: they count as being in the environments of their
+ * targets.
+ */
+public record IncidentRights(Allowances allowances, TargetLookup targets) {
+  public boolean mayView(Person person, List<String> names) {
+    return may(person, Verb.VIEW, names);
+  }
+
+  public boolean mayCommand(Person person, List<String> names) {
+    return !person.groups().isEmpty() && mayView(person, names) && may(person, Verb.COMMAND, names);
+  }
+
+  private boolean may(Person person, Verb verb, List<String> names) {
+    return names.isEmpty()
+        ? allowances.mayAnything(person, verb, Optional.empty())
+        : names.stream()
+            .allMatch(name -> allowances.mayAnything(person, verb, Optional.of(environment(name))));
+  }
+
+  /** A target that is no longer configured counts as production. */
+  public String environment(String target) {
+    return targets.find(target).orElseGet(Target::none).environment();
+  }
+}

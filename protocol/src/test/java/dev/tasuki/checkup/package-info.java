@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.checkup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.policy;
-
-import org.jspecify.annotations.NullMarked;

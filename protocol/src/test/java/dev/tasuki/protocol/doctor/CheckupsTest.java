@@ -1,0 +1,109 @@
+package dev.tasuki.protocol.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.doctor.Diagnosis.Condition;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+final class CheckupsTest {
+  private static final Diagnosis WELL = Diagnosis.good("clusters.b", "is well");
+
+  private record Given(String part, Supplier<List<Diagnosis>> finds) implements Checkup {
+    @Override
+    public List<Diagnosis> look() {
+      return finds.get();
+    }
+  }
+
+  private static Checkups checkups(Duration longest) {
+    return new Checkups(longest, Locale.ENGLISH);
+  }
+
+  @Test
+  void oneThatHangsIsToldToBeLateHoldsUpNoOtherAndIsNotBegunTwice() {
+    CountDownLatch end = new CountDownLatch(1);
+    AtomicInteger begun = new AtomicInteger();
+    Given hangs =
+        new Given(
+            "clusters.a",
+            () -> {
+              begun.incrementAndGet();
+              try {
+                end.await();
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+              }
+              return List.of();
+            });
+    Checkups checkups = checkups(Duration.ofSeconds(1));
+    for (int round = 0; round < 2; round++) {
+      List<Diagnosis> found =
+          checkups.run(List.of(hangs, new Given("clusters.b", () -> List.of(WELL))));
+      assertThat(found).hasSize(2).contains(WELL);
+      assertThat(found.getFirst().line()).isEqualTo("clusters.a: did not answer within 1 s");
+    }
+    assertThat(begun).hasValue(1);
+    end.countDown();
+  }
+
+  @Test
+  void whoAsksOnceHearsOfAFaultThatIsThereTwice() {
+    AtomicInteger lost = new AtomicInteger();
+    AtomicInteger well = new AtomicInteger();
+    Diagnosis away = Diagnosis.broken("temporal.address", "does not answer", "start it");
+    Diagnosis wrong = Diagnosis.degraded("clusters.a", "may not read pods", "allow it");
+    List<Diagnosis> found =
+        checkups(Duration.ofSeconds(30))
+            .runAndConfirm(
+                List.of(
+                    new Given(
+                        "temporal.address",
+                        () -> List.of(lost.incrementAndGet() == 1 ? away : WELL)),
+                    new Given("clusters.a", () -> List.of(wrong)),
+                    new Given(
+                        "clusters.b",
+                        () -> {
+                          well.incrementAndGet();
+                          return List.of(WELL);
+                        })));
+    assertThat(found).containsExactly(WELL, wrong, WELL);
+    assertThat(well).hasValue(1);
+  }
+
+  @Test
+  void whatAPartRefusesIsToldWithItsCode() {
+    Given refuses =
+        new Given(
+            "clusters.a",
+            () -> {
+              throw new RunbookException(RunbookError.TARGET_UNCONFIGURED, "no kubeconfig");
+            });
+    assertThat(checkups(Duration.ofSeconds(30)).run(List.of(refuses)))
+        .containsExactly(
+            new Diagnosis(
+                "clusters.a", Condition.DEGRADED, "no kubeconfig (TSK411)", Optional.empty()));
+  }
+
+  @Test
+  void aMistakeOfOursIsALineOfItsOwnToo() {
+    Given broken =
+        new Given(
+            "clusters.a",
+            () -> {
+              throw new IllegalStateException("oops");
+            });
+    assertThat(checkups(Duration.ofSeconds(30)).run(List.of(broken)).getFirst().text())
+        .contains("an internal error", "oops");
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.protocol.doctor;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.protocol.policy;
+
+import org.jspecify.annotations.NullMarked;

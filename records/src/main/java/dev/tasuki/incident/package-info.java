@@ -1,8 +1,0 @@
-/**
- * What an incident is: its rules, the commands to it, and the view that everybody is shown. Begin
- * with {@link dev.tasuki.incident.IncidentView}. Nothing here decides anything or knows Temporal.
- */
-@NullMarked
-package dev.tasuki.incident;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.payload;
-
-import org.jspecify.annotations.NullMarked;

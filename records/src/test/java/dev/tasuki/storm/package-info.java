@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.storm;
-
-import org.jspecify.annotations.NullMarked;

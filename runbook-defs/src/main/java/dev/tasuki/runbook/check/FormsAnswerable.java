@@ -1,0 +1,65 @@
+package dev.tasuki.runbook.check;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.AskedApprovers;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.problem.NearestName;
+import java.util.List;
+import java.util.Optional;
+
+/** Somebody is in one of the groups that a form asks: the run would wait for nobody. */
+final class FormsAnswerable implements Rule {
+  /** Whoever owns the target; whether it has an owner is looked at where targets are. */
+  private static final String OWNER = "@owner";
+
+  private final TasukiConfiguration configuration;
+
+  FormsAnswerable(TasukiConfiguration configuration) {
+    this.configuration = configuration;
+  }
+
+  @Override
+  public void check(Subject subject) {
+    for (PlacedStep placed : subject.outline().placedSteps()) {
+      List<String> asked = AskedApprovers.by(placed.step());
+      if (!asked.isEmpty()
+          && asked.stream().noneMatch(who -> who.contains("${"))
+          && asked.stream().noneMatch(this::answers)) {
+        subject.error(
+            RunbookError.GATE_UNPASSABLE,
+            subject
+                .sources()
+                .place(placed.step(), placed.step() instanceof Step.Ask ? "ask" : "with", "who"),
+            "nobody can answer this form: nobody is in the group %s"
+                .formatted(
+                    String.join(" or ", asked.stream().map(FormsAnswerable::quoted).toList())),
+            hint(asked));
+      }
+    }
+  }
+
+  private String hint(List<String> who) {
+    return NearestName.of(who.getFirst(), configuration.people().groups().keySet())
+        .filter(this::hasMembers)
+        .map(name -> "did you mean \"%s\"?".formatted(name))
+        .orElse("ask another group, or add members to it under \"people\" in tasuki.yml");
+  }
+
+  /** A group in which somebody is, or a person. */
+  private boolean answers(String who) {
+    return hasMembers(who) || configuration.people().members().containsKey(who);
+  }
+
+  private boolean hasMembers(String group) {
+    return group.equals(OWNER)
+        || Optional.ofNullable(configuration.people().groups().get(group))
+            .filter(found -> !found.members().isEmpty())
+            .isPresent();
+  }
+
+  private static String quoted(String group) {
+    return "\"" + group + "\"";
+  }
+}

@@ -1,0 +1,122 @@
+package dev.tasuki.runbook.check;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.definition.Cover;
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.expression.Reference;
+import dev.tasuki.runbook.expression.References;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.outline.StepReads;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * A parameter, variable, loop item or answer that nothing reads: a warning, once nothing else is
+ * wrong, which often is the reason.
+ */
+final class NothingUnused implements Rule {
+  @Override
+  public void check(Subject subject) {
+    if (subject.hasErrors()) {
+      return;
+    }
+    SortedSet<Reference> read = new TreeSet<>();
+    subject.written().forEach(placed -> read.addAll(StepReads.of(placed.step())));
+    for (PlacedStep placed : subject.written()) {
+      if (placed.step() instanceof Step.Block block) {
+        block.outputs().values().forEach(output -> read.addAll(References.of(output.text())));
+      }
+    }
+    subject.program().outputs().values().forEach(e -> read.addAll(References.of(e.text())));
+    Cover cover = subject.definition().cover();
+    cover.allLocks().forEach(lock -> read.addAll(References.ofTemplates(lock.text())));
+    cover.guards().forEach(guard -> read.addAll(References.ofTemplates(guard.with())));
+    subject
+        .definition()
+        .premise()
+        .forEach(guard -> read.addAll(References.ofTemplates(guard.with())));
+    for (Parameter parameter : subject.parameters(Optional.empty())) {
+      unless(subject, read, "params", parameter.name(), parameter, "the parameter");
+    }
+    List<PlacedStep> written = subject.written();
+    for (int i = 0; i < written.size(); i++) {
+      PlacedStep placed = written.get(i);
+      switch (placed.step()) {
+        case Step.Set set -> {
+          for (String name : set.values().keySet()) {
+            unless(subject, read, "vars", name, set, "the variable");
+          }
+        }
+        case Step.Loop loop -> item(subject, placed, loop, written.subList(i + 1, written.size()));
+        case Step.Action action -> answer(subject, placed, action, read);
+        case Step.Leaf _, Step.Composite _, Step.Block _ -> {}
+      }
+    }
+  }
+
+  private static void unless(
+      Subject subject,
+      SortedSet<Reference> read,
+      String root,
+      String name,
+      Object part,
+      String what) {
+    if (!read.contains(new Reference(root, name)) && !read.contains(new Reference(root, ""))) {
+      subject.warning(
+          RunbookError.UNUSED,
+          part instanceof Step
+              ? subject.sources().keyPlace(part, "set", name)
+              : subject.sources().place(part),
+          "%s \"%s\" is never used".formatted(what, name),
+          "read it as \"%s.%s\", or remove it".formatted(root, name));
+    }
+  }
+
+  /** What stands inside a step follows it at once. */
+  private static void item(
+      Subject subject, PlacedStep placed, Step.Loop loop, List<PlacedStep> after) {
+    boolean used =
+        after.stream()
+            .takeWhile(inside -> inside.within(placed))
+            .flatMap(inside -> StepReads.of(inside.step()).stream())
+            .anyMatch(reference -> reference.root().equals(loop.as()));
+    if (!used) {
+      subject.warning(
+          RunbookError.UNUSED,
+          subject.sources().place(loop, "foreach", "as"),
+          "no step of the loop uses its item \"%s\": each turn does the same".formatted(loop.as()),
+          "use it inside, such as \"${%s}\"".formatted(loop.as()));
+    }
+  }
+
+  /** A read is there for what it answers, waits for, or seals. */
+  private static void answer(
+      Subject subject, PlacedStep placed, Step.Action action, SortedSet<Reference> read) {
+    boolean reads = subject.facts(action).isPresent() && !subject.changes(action);
+    boolean works = action.waits() || action.evidence().isPresent();
+    boolean named =
+        action.head().named()
+            && (read.contains(new Reference("steps", action.name()))
+                || read.contains(new Reference("state", action.name()))
+                || read.contains(new Reference("failure", action.name())));
+    boolean inLoopOutput = Outline.loops(placed).stream().anyMatch(loop -> loopRead(loop, read));
+    if (reads && !works && !named && !inLoopOutput) {
+      subject.warning(
+          RunbookError.UNUSED,
+          subject.sources().place(action, "action"),
+          action.head().named()
+              ? "nothing reads the answer of the step \"%s\"".formatted(action.name())
+              : "nothing can read the answer of this step: it has no id",
+          "read it as \"steps.%s\", seal it with \"evidence\", or remove the step"
+              .formatted(action.head().named() ? action.name() : "ID"));
+    }
+  }
+
+  private static boolean loopRead(PlacedStep loop, SortedSet<Reference> read) {
+    return loop.step().head().named() && read.contains(new Reference("steps", loop.step().name()));
+  }
+}

@@ -1,0 +1,80 @@
+package dev.tasuki.runbook.check;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.check.expression.UnknownVariable;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Until;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.outline.StepReads;
+import dev.tasuki.values.problem.Place;
+import java.util.Optional;
+
+/**
+ * What {@code retry-from} names can be started anew: a change before it, not in a group that is
+ * over. Who gives up on a change and names none is warned.
+ */
+final class RetryFits implements Rule {
+  @Override
+  public void check(Subject subject) {
+    for (PlacedStep node : subject.written()) {
+      if (node.step() instanceof Step.Action action) {
+        action.until().flatMap(Until::retryFrom).ifPresent(id -> check(subject, node, id));
+        if (action.until().filter(RetryFits::onlyReads).isPresent()) {
+          given(subject, node);
+        }
+      }
+    }
+  }
+
+  private static boolean onlyReads(Until until) {
+    return until.giveUp().isPresent() && until.retryFrom().isEmpty();
+  }
+
+  /** A read whose inputs name what a change answered waits for the end of that change. */
+  private static void given(Subject subject, PlacedStep read) {
+    StepReads.of(read.step()).stream()
+        .filter(reference -> reference.root().equals("steps"))
+        .flatMap(
+            reference ->
+                subject.program().names().step(reference.name(), Outline.block(read)).stream())
+        .filter(change -> subject.lasts(change.step()))
+        .filter(change -> change.around().filter(read::within).isPresent())
+        .findFirst()
+        .ifPresent(
+            change ->
+                subject.warning(
+                    RunbookError.STEP_UNREACHABLE,
+                    subject.sources().place(read.step(), "give-up"),
+                    "once this has given up, a retry only reads again: \"%s\" is not started anew"
+                        .formatted(change.step().name()),
+                    "if it can fail after it was accepted, add: retry-from: "
+                        + change.step().name()));
+  }
+
+  private static void check(Subject subject, PlacedStep read, String id) {
+    Place place = subject.sources().place(read.step(), "retry-from");
+    Optional<PlacedStep> change =
+        subject
+            .program()
+            .names()
+            .step(id, Outline.block(read))
+            .filter(step -> Outline.visibility(step, read).visible());
+    if (change.isEmpty()) {
+      subject.add(new UnknownVariable(subject, subject.scopes().of(read)).step(place, "steps", id));
+    } else if (!subject.lasts(change.get().step())) {
+      subject.error(
+          RunbookError.VALUE_OUT_OF_BOUNDS,
+          place,
+          "the step \"%s\" changes nothing that could be started anew".formatted(id),
+          "name the change whose end this step waits for");
+    } else if (!change.get().around().filter(read::within).isPresent()) {
+      subject.error(
+          RunbookError.VALUE_OUT_OF_BOUNDS,
+          place,
+          "the step \"%s\" stands in a group that is over by then, with its lock and \"finally\""
+              .formatted(id),
+          "put both steps into one group");
+    }
+  }
+}

@@ -1,0 +1,168 @@
+package dev.tasuki.runbook.check;
+
+import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.check.expression.AnswersRead;
+import dev.tasuki.runbook.check.expression.StepScopes;
+import dev.tasuki.runbook.check.expression.TypedDefinition;
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.link.Linked;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.runbook.parse.ParsedRunbook;
+import dev.tasuki.runbook.parse.Sources;
+import dev.tasuki.values.problem.NearestName;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.problem.Problems;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The runbook that is checked, with all that rules need to know about it. */
+public final class Subject {
+  private final Linked linked;
+  private final ParsedRunbook parsed;
+  private final TypedDefinition program;
+  private final Problems problems;
+  private final OpenBlocks open;
+  private final List<PlacedStep> written;
+  private final AnswersRead answersRead = new AnswersRead();
+  private @Nullable Vocabulary words;
+
+  Subject(Linked linked, Catalogue catalogue, Problems problems) {
+    this.linked = linked;
+    this.parsed = linked.parsed();
+    this.program =
+        TypedDefinition.of(parsed.definition(), parsed.broken(), catalogue, NamedFiles.of(linked));
+    this.problems = problems;
+    this.open = new OpenBlocks(program, parsed.sources());
+    this.written =
+        outline().placedSteps().stream()
+            .filter(placed -> Outline.block(placed).filter(block -> !open.has(block)).isEmpty())
+            .toList();
+  }
+
+  public TypedDefinition program() {
+    return program;
+  }
+
+  /** Whether it is a runbook, a block or a guard. */
+  public FileKind kind() {
+    return linked.kind();
+  }
+
+  public RunbookDefinition definition() {
+    return parsed.definition();
+  }
+
+  public Sources sources() {
+    return parsed.sources();
+  }
+
+  public Catalogue catalogue() {
+    return program.catalogue();
+  }
+
+  public Outline outline() {
+    return program.outline();
+  }
+
+  public StepScopes scopes() {
+    return program.scopes();
+  }
+
+  /** Steps of the body; not those inside an {@code undo} or {@code finally}. */
+  public List<PlacedStep> body() {
+    return outline().placedSteps().stream().filter(placed -> !placed.unwinding()).toList();
+  }
+
+  /**
+   * Steps that are written in this file, and those of blocks that are only whole with the constants
+   * of a caller; the other blocks have a check of their own.
+   */
+  public List<PlacedStep> written() {
+    return written;
+  }
+
+  /** Whether the values that this file gives a block say what some action in it does. */
+  public boolean isOpen(PlacedStep block) {
+    return open.has(block);
+  }
+
+  /** What expressions read of answers; complete once all of them have been checked. */
+  public AnswersRead answersRead() {
+    return answersRead;
+  }
+
+  /** Which words a value can be. */
+  public Vocabulary words() {
+    if (words == null) {
+      words = new Vocabulary(program);
+    }
+    return words;
+  }
+
+  /** The parameters that a frame sees; empty for the file's own. */
+  public List<Parameter> parameters(Optional<PlacedStep> frame) {
+    return program.parameters(frame);
+  }
+
+  public Optional<ContractFacts> facts(Step.Action action) {
+    return program.facts(action);
+  }
+
+  public Optional<Risk> risk(Step step) {
+    return program.risk(step);
+  }
+
+  public boolean risks(Step step, Risk least) {
+    return program.risks(step, least);
+  }
+
+  public boolean changes(Step step) {
+    return program.changes(step);
+  }
+
+  public boolean lasts(Step step) {
+    return program.lasts(step);
+  }
+
+  public boolean hasErrors() {
+    return problems.hasErrors();
+  }
+
+  public void add(Problem problem) {
+    problems.add(problem);
+  }
+
+  public void error(RunbookError code, Place place, String message) {
+    problems.error(code, place, message);
+  }
+
+  public void error(RunbookError code, Place place, String message, String hint) {
+    problems.error(code, place, message, hint);
+  }
+
+  public void warning(RunbookError code, Place place, String message, String hint) {
+    problems.add(Problem.warning(code, place, message).withHint(hint));
+  }
+
+  /** An error about a name, with the nearest of those that there are. */
+  public void unknown(
+      RunbookError code,
+      Place place,
+      String message,
+      String written,
+      Collection<String> known,
+      String what) {
+    Problem problem = Problem.error(code, place, message);
+    problems.add(NearestName.hint(written, known, what).map(problem::withHint).orElse(problem));
+  }
+}

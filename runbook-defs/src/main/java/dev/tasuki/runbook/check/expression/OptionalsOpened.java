@@ -1,0 +1,66 @@
+package dev.tasuki.runbook.check.expression;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.expression.ExpressionTree;
+import dev.tasuki.values.type.ValueType;
+import java.util.Set;
+
+/**
+ * What may be absent is opened before it is used, also where CEL has lost sight of it: a map with
+ * different types in it may hold anything for CEL.
+ */
+final class OptionalsOpened implements ExpressionRule {
+  /** What takes optionals, or passes them on. */
+  private static final Set<String> TAKE =
+      Set.of(
+          "orValue",
+          "or",
+          "value",
+          "hasValue",
+          "optional.of",
+          "optional.ofNonZeroValue",
+          "_?_:_",
+          "_[?_]",
+          "dyn",
+          "type");
+
+  @Override
+  public void check(WrittenExpression expression, ExpressionTree part, CloserTypes.Seen types) {
+    if (part instanceof ExpressionTree.Call call && !TAKE.contains(call.function())) {
+      call.arguments().forEach(argument -> opened(expression, argument, types));
+      if (call.function().equals("join")) {
+        joined(expression, call.arguments().getFirst(), types);
+      }
+    }
+  }
+
+  /** A list with text and optionals in it is no list of text. */
+  private static void joined(
+      WrittenExpression expression, ExpressionTree list, CloserTypes.Seen types) {
+    if (CloserTypes.vague(list.type())
+        && types.of(list) instanceof ValueType.Listing items
+        && items.of() instanceof ValueType.Maybe) {
+      expression.warning(
+          RunbookError.EXPRESSION_INVALID,
+          list,
+          "an item of this list may be absent, and then it cannot be joined",
+          "give a default where the list is written: .orValue(…)");
+    }
+  }
+
+  /** Of a part whose value itself is needed. */
+  static void opened(WrittenExpression expression, ExpressionTree tree, CloserTypes.Seen types) {
+    // Where CEL sees it too, it has said so.
+    if (tree.type() instanceof ValueType.Maybe || !(types.of(tree) instanceof ValueType.Maybe)) {
+      return;
+    }
+    String name = tree.path().orElse("");
+    expression.warning(
+        RunbookError.EXPRESSION_INVALID,
+        tree,
+        "%s may be absent: it was put into a map as an optional, and nothing says what counts then"
+            .formatted(name.isEmpty() ? "a value" : "\"" + name + "\""),
+        "give a default where the map is written, or here: %s.orValue(…)"
+            .formatted(name.isEmpty() ? "…" : name));
+  }
+}

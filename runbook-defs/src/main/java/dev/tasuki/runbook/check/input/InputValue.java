@@ -1,0 +1,319 @@
+package dev.tasuki.runbook.check.input;
+
+import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.value.InputLimits;
+import dev.tasuki.catalogue.value.InputLimits.BrokenLimit;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.check.Subject;
+import dev.tasuki.runbook.check.expression.Assignable;
+import dev.tasuki.runbook.check.expression.ExpressionCheck;
+import dev.tasuki.runbook.check.expression.Scope;
+import dev.tasuki.runbook.check.expression.SecretTypes;
+import dev.tasuki.runbook.expression.TemplateText;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.problem.NearestName;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.type.DurationText;
+import dev.tasuki.values.type.MomentText;
+import dev.tasuki.values.type.ValueType;
+import dev.tasuki.values.type.VisibleText;
+import dev.tasuki.values.yaml.TypedJson;
+import dev.tasuki.values.yaml.YamlNode;
+import dev.tasuki.values.yaml.YamlNode.Listing;
+import dev.tasuki.values.yaml.YamlNode.Mapping;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.util.Optional;
+
+/** Checks the value of one input, literal or template, against its type and bounds. */
+final class InputValue {
+  private final Subject subject;
+  private final PlacedStep node;
+  private final String action;
+  private final ContractSchema.Input input;
+  private final boolean isField;
+
+  InputValue(Subject subject, PlacedStep node, String action, ContractSchema.Input input) {
+    this(subject, node, action, input, false);
+  }
+
+  private InputValue(
+      Subject subject,
+      PlacedStep node,
+      String action,
+      ContractSchema.Input input,
+      boolean isField) {
+    this.isField = isField;
+    this.subject = subject;
+    this.node = node;
+    this.action = action;
+    this.input = input;
+  }
+
+  void check(YamlNode value) {
+    value(value, input.type());
+  }
+
+  private void value(YamlNode value, ValueType type) {
+    switch (value) {
+      case Scalar scalar -> scalar(scalar, type);
+      case Listing list -> {
+        if (type instanceof ValueType.Listing expected) {
+          list.items().forEach(item -> item(item, expected.of()));
+          limits(list, type, list.items());
+        } else if (type instanceof ValueType.Dyn) {
+          list.items().forEach(item -> item(item, type));
+        } else {
+          wrong(list, "a list", type);
+        }
+      }
+      case Mapping map -> mapping(map, type);
+      case YamlNode.Nothing nothing -> {}
+    }
+  }
+
+  private void item(YamlNode item, ValueType type) {
+    if (item instanceof YamlNode.Nothing) {
+      subject.warning(
+          RunbookError.VALUE_WRONG_KIND,
+          item.place(),
+          "this item of \"%s\" is nothing in YAML, and is left out".formatted(input.name()),
+          "if it is text, quote it: \"null\" or \"~\"; otherwise remove it");
+    }
+    value(item, type);
+  }
+
+  private void mapping(Mapping map, ValueType type) {
+    switch (type) {
+      case ValueType.Mapping expected -> {
+        map.entries().forEach(entry -> entry(entry, expected.of()));
+        limits(map, type, map.entries());
+      }
+      case ValueType.Dyn _ -> map.entries().forEach(entry -> entry(entry, type));
+      case ValueType.Structure _ -> fields(map);
+      case ValueType.Text _,
+          ValueType.Int _,
+          ValueType.Real _,
+          ValueType.Bool _,
+          ValueType.Span _,
+          ValueType.Moment _,
+          ValueType.Secret _,
+          ValueType.Listing _,
+          ValueType.Maybe _ ->
+          wrong(map, "a mapping", type);
+    }
+  }
+
+  /** Keys of maps are templates too; those of records are names. */
+  private void entry(YamlNode.Entry entry, ValueType type) {
+    if (entry.name().contains("${")) {
+      new ExpressionCheck(subject, entry.key(), subject.scopes().ofInputs(node)).text();
+    }
+    if (entry.value() instanceof YamlNode.Nothing) {
+      subject.warning(
+          RunbookError.VALUE_WRONG_KIND,
+          entry.key().place(),
+          "\"%s\" has no value and is not sent, so it removes nothing".formatted(entry.name()),
+          "if it is text, quote it: \"null\" or \"~\"; otherwise remove it");
+    }
+    value(entry.value(), type);
+  }
+
+  private void fields(Mapping map) {
+    for (YamlNode.Entry entry : map.entries()) {
+      Optional<ContractSchema.Input> field = input.field(entry.name());
+      if (field.isPresent()) {
+        new InputValue(subject, node, action, field.get(), true).check(entry.value());
+      } else {
+        subject.unknown(
+            RunbookError.INPUT_INVALID,
+            entry.key().place(),
+            "\"%s\" of \"%s\" has no field \"%s\"".formatted(input.name(), action, entry.name()),
+            entry.name(),
+            input.fields().stream().map(ContractSchema.Input::name).toList(),
+            "fields");
+      }
+    }
+    for (ContractSchema.Input field : input.fields()) {
+      if (field.required() && map.entry(field.name()).isEmpty()) {
+        subject.error(
+            RunbookError.INPUT_INVALID,
+            map.place(),
+            "\"%s\" of \"%s\" needs the field \"%s\": %s"
+                .formatted(input.name(), action, field.name(), field.description()),
+            "add \"" + field.name() + ": " + field.example() + "\"");
+      }
+    }
+  }
+
+  void noTemplate(Place place) {
+    subject.error(
+        RunbookError.TEMPLATE_INVALID,
+        place,
+        "the input \"%s\" takes no template: what it says decides what the action does"
+            .formatted(input.name()),
+        input.words().isEmpty() ? "write the value" : "write one of: " + words());
+  }
+
+  private void scalar(Scalar scalar, ValueType type) {
+    TemplateText template = TemplateText.parse(scalar.text());
+    if (template.literal().isPresent() && template.flaw().isEmpty()) {
+      literal(scalar, template.literal().get(), type);
+      return;
+    }
+    // The words of a field decide nothing about the action, and are checked again when it runs.
+    if (isField ? input.constant() : input.takesNoTemplate()) {
+      noTemplate(scalar.place());
+      return;
+    }
+    Scope scope = subject.scopes().ofInputs(node);
+    Optional<ValueType> value = new ExpressionCheck(subject, scalar, scope).template();
+    value
+        .filter(given -> !(template.single().isEmpty() && type instanceof ValueType.Span))
+        .ifPresent(given -> typed(scalar, given, type));
+    if (value.isPresent() && type instanceof ValueType.Text) {
+      input
+          .pattern()
+          .ifPresent(pattern -> new PatternFit(subject, scope, named(), pattern).check(scalar));
+    }
+  }
+
+  private String named() {
+    return "the input \"" + input.name() + "\"";
+  }
+
+  private void typed(Scalar scalar, ValueType given, ValueType type) {
+    if (given instanceof ValueType.Maybe maybe) {
+      if (input.required()) {
+        subject.error(
+            RunbookError.INPUT_INVALID,
+            scalar.place(),
+            "the input \"%s\" is required, but its value may be absent".formatted(input.name()),
+            "open it: .orValue(…)");
+      } else {
+        typed(scalar, maybe.of(), type);
+      }
+    } else if (SecretTypes.in(given)) {
+      secret(scalar, given);
+    } else if (input.secret() && !(given instanceof ValueType.Dyn)) {
+      subject.error(
+          RunbookError.INPUT_INVALID,
+          scalar.place(),
+          "the input \"%s\" takes a reference to a secret, and is given %s"
+              .formatted(input.name(), given.word()),
+          "declare what it comes from with \"type: secret\"");
+    } else if (!Assignable.to(given, type) && !isMomentAsText(given, type)) {
+      wrong(scalar, given.word(), type, Assignable.conversion(given, type));
+    }
+  }
+
+  /** A time is written as an action reads one; where text must look otherwise, it does not fit. */
+  private boolean isMomentAsText(ValueType given, ValueType type) {
+    return given instanceof ValueType.Moment
+        && type instanceof ValueType.Text
+        && input.pattern().isEmpty();
+  }
+
+  private void secret(Scalar scalar, ValueType given) {
+    if (!input.secret() || !(given instanceof ValueType.Secret)) {
+      subject.error(
+          RunbookError.SECRET_EXPOSED,
+          scalar.place(),
+          "the input \"%s\" of \"%s\" takes no secret: it would be shown and kept as it is"
+              .formatted(input.name(), action),
+          "only inputs of type secret take one, such as \"bearer\" of \"http.probe\"");
+    }
+  }
+
+  private void literal(Scalar scalar, String text, ValueType type) {
+    switch (type) {
+      case ValueType.Secret _ when !text.startsWith("secret:") ->
+          subject.error(
+              RunbookError.SECRET_EXPOSED,
+              scalar.place(),
+              "the input \"%s\" takes a reference to a secret, \"secret:provider/name\""
+                  .formatted(input.name()));
+      case ValueType.Text _, ValueType.Secret _ -> limits(scalar, type, text);
+      case ValueType.Int _ when scalar.value() instanceof Long n -> limits(scalar, type, n);
+      case ValueType.Real _ when scalar.value() instanceof Number n -> limits(scalar, type, n);
+      case ValueType.Bool _ when scalar.value() instanceof Boolean -> {}
+      case ValueType.Span _ when DurationText.parse(text).isPresent() -> limits(scalar, type, text);
+      case ValueType.Span _ ->
+          subject.error(
+              RunbookError.INPUT_INVALID,
+              scalar.place(),
+              DurationText.complaint(input.name(), text));
+      case ValueType.Moment _ when MomentText.parse(text).isPresent() -> {}
+      case ValueType.Moment _ ->
+          wrong(scalar, "\"" + text + "\"", type, Optional.of(MomentText.mend(text)));
+      case ValueType.Dyn _ -> letters(scalar);
+      case ValueType.Maybe maybe -> literal(scalar, text, maybe.of());
+      case ValueType.Int _,
+          ValueType.Real _,
+          ValueType.Bool _,
+          ValueType.Listing _,
+          ValueType.Mapping _,
+          ValueType.Structure _ ->
+          wrong(scalar, scalar.kind(), type);
+    }
+  }
+
+  /** Where anything is taken, a number is a number: text that looks like one loses its letters. */
+  private void letters(Scalar scalar) {
+    if (scalar.value() instanceof Number number && TypedJson.losesLetters(scalar)) {
+      subject.warning(
+          RunbookError.VALUE_WRONG_KIND,
+          scalar.place(),
+          "\"%s\" is a number in YAML, and is sent as %s".formatted(scalar.text(), number),
+          "if it is text, quote it: \"%s\"".formatted(scalar.text()));
+    }
+  }
+
+  private void limits(YamlNode written, ValueType type, Object value) {
+    Optional<BrokenLimit> broken = new InputLimits(input, VisibleText::of).brokenBy(type, value);
+    if (broken.isPresent()) {
+      Problem problem =
+          Problem.error(RunbookError.INPUT_INVALID, written.place(), broken.get().message());
+      subject.add(hint(broken.get(), value.toString()).map(problem::withHint).orElse(problem));
+    }
+  }
+
+  private Optional<String> hint(BrokenLimit broken, String text) {
+    return switch (broken.kind()) {
+      case WORDS ->
+          NearestName.of(text, input.words()).map(word -> "did you mean \"" + word + "\"?");
+      case PATTERN ->
+          Optional.of(
+              text.endsWith("\n") && !text.strip().contains("\n")
+                  ? PatternFit.withoutLineEnd()
+                  : "such as \"" + input.example() + "\"");
+      case BOUNDS -> Optional.empty();
+    };
+  }
+
+  private void wrong(YamlNode value, String given, ValueType type) {
+    wrong(value, given, type, Optional.empty());
+  }
+
+  private void wrong(YamlNode value, String given, ValueType type, Optional<String> hint) {
+    Problem problem =
+        Problem.error(
+            RunbookError.INPUT_INVALID,
+            value.place(),
+            "the input \"%s\" of \"%s\" is %s, expected %s"
+                .formatted(input.name(), action, given, word(type)));
+    subject.add(hint.map(problem::withHint).orElse(problem));
+  }
+
+  private static String word(ValueType type) {
+    return switch (type) {
+      case ValueType.Bool _ -> "true or false";
+      case ValueType.Moment _ -> "a timestamp such as \"2026-11-22T09:00:00Z\"";
+      default -> type.word();
+    };
+  }
+
+  private String words() {
+    return String.join(", ", input.words());
+  }
+}

@@ -1,0 +1,43 @@
+package dev.tasuki.runbook.check.safety;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.check.Rule;
+import dev.tasuki.runbook.check.StepOrder;
+import dev.tasuki.runbook.check.Subject;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.PlacedStep;
+import java.util.List;
+import java.util.Optional;
+
+/** An irreversible step comes after one that surely sealed evidence. */
+public final class EvidenceBeforeIrreversible implements Rule {
+  @Override
+  public void check(Subject subject) {
+    List<PlacedStep> sealing =
+        subject.body().stream().filter(EvidenceBeforeIrreversible::seals).toList();
+    for (PlacedStep node : subject.outline().placedSteps()) {
+      if (subject.risks(node.step(), Risk.IRREVERSIBLE)
+          && sealing.stream().noneMatch(placed -> StepOrder.surelyBefore(placed, node))) {
+        Optional<PlacedStep> unsure =
+            sealing.stream().filter(placed -> StepOrder.follows(node, placed)).findFirst();
+        subject.error(
+            RunbookError.EVIDENCE_MISSING,
+            subject.sources().place(node.step(), "action"),
+            unsure
+                .map(
+                    placed ->
+                        "the step \"%s\" is irreversible, and \"%s\", which seals evidence before it, may not have run"
+                            .formatted(node.step().name(), placed.step().name()))
+                .orElse(
+                    "the step \"%s\" is irreversible, and nothing before it seals evidence"
+                        .formatted(node.step().name())),
+            "add \"evidence: TITLE\" to a read before it, without \"when\" or \"on-failure: continue\"");
+      }
+    }
+  }
+
+  private static boolean seals(PlacedStep placed) {
+    return placed.step() instanceof Step.Action action && action.evidence().isPresent();
+  }
+}

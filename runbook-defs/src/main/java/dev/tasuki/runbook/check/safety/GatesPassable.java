@@ -1,0 +1,189 @@
+package dev.tasuki.runbook.check.safety;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Group;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.check.Rule;
+import dev.tasuki.runbook.check.Subject;
+import dev.tasuki.runbook.definition.Gate;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.type.DurationText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Under the configured policy there are approvers who can pass each gate, also if one of them asked
+ * for the run. A shipped runbook stays loaded while one of its gates can be passed: a release that
+ * adds a branch must not take the runbook away.
+ */
+public final class GatesPassable implements Rule {
+  private static final String OWNER = "@owner";
+
+  private final TasukiConfiguration configuration;
+  private final boolean shipped;
+
+  public GatesPassable(TasukiConfiguration configuration, boolean shipped) {
+    this.shipped = shipped;
+    this.configuration = configuration;
+  }
+
+  /** A configured target, as far as policy looks at it. */
+  private record Somewhere(String name, String environment, String owner) {}
+
+  private record Unpassable(Place place, String message, boolean everywhere) {}
+
+  @Override
+  public void check(Subject subject) {
+    List<PlacedStep> gated =
+        subject.outline().placedSteps().stream()
+            .filter(placed -> placed.step().gate().isPresent())
+            .toList();
+    List<Unpassable> found = new ArrayList<>();
+    for (PlacedStep node : gated) {
+      check(subject, node, node.step().gate().orElseThrow()).ifPresent(found::add);
+    }
+    boolean stays = shipped && found.stream().filter(Unpassable::everywhere).count() < gated.size();
+    String hint = "add members to the group, or a rule under \"policy\" in tasuki.yml";
+    for (Unpassable gate : found) {
+      if (gate.everywhere() && !stays) {
+        subject.error(RunbookError.GATE_UNPASSABLE, gate.place(), gate.message(), hint);
+      } else {
+        subject.warning(RunbookError.GATE_UNPASSABLE, gate.place(), gate.message(), hint);
+      }
+    }
+  }
+
+  private Optional<Unpassable> check(Subject subject, PlacedStep node, Gate gate) {
+    Risk risk =
+        subject.outline().placedSteps().stream()
+            .filter(placed -> placed.within(node))
+            .flatMap(placed -> subject.risk(placed.step()).stream())
+            .max(Comparator.naturalOrder())
+            .orElse(Risk.READ);
+    Place place = subject.sources().keyPlace(node.step(), "gate");
+    groups(subject, node, gate);
+    List<Somewhere> targets = targets(subject.definition().target());
+    List<String> stuck = new ArrayList<>();
+    for (Somewhere target : targets) {
+      rule(risk, target.environment())
+          .ifPresentOrElse(
+              rule -> people(subject, place, gate, rule, target, stuck),
+              () -> stuck.add(target.name() + ": no rule of the policy fits"));
+    }
+    if (stuck.isEmpty()) {
+      return Optional.empty();
+    }
+    String message =
+        "nobody can pass the gate of \"%s\" (%s) on %s"
+            .formatted(node.step().name(), risk.word(), String.join("; ", stuck));
+    return Optional.of(new Unpassable(place, message, stuck.size() == targets.size()));
+  }
+
+  private Optional<TasukiConfiguration.Rule> rule(Risk risk, String environment) {
+    return configuration.policy().gates().stream()
+        .filter(rule -> rule.severities().isEmpty())
+        .filter(rule -> rule.risks().isEmpty() || rule.risks().contains(risk.word()))
+        .filter(rule -> rule.environments().isEmpty() || rule.environments().contains(environment))
+        .findFirst();
+  }
+
+  private List<Somewhere> targets(TargetKind kind) {
+    return switch (kind) {
+      case CLUSTER ->
+          configuration.clusters().values().stream()
+              .map(one -> new Somewhere(one.name(), one.environment(), one.owner()))
+              .toList();
+      case ACCOUNT ->
+          configuration.accounts().values().stream()
+              .map(one -> new Somewhere(one.name(), one.environment(), one.owner()))
+              .toList();
+      case NONE -> List.of();
+    };
+  }
+
+  private void people(
+      Subject subject,
+      Place place,
+      Gate gate,
+      TasukiConfiguration.Rule rule,
+      Somewhere target,
+      List<String> stuck) {
+    SortedSet<String> members = new TreeSet<>();
+    rule.approvers().forEach(group -> members.addAll(members(group, target)));
+    Optional<String> empty =
+        rule.approvers().stream().filter(group -> members(group, target).isEmpty()).findFirst();
+    if (rule.each() && empty.isPresent()) {
+      stuck.add("%s: nobody is in %s, which must approve".formatted(target.name(), empty.get()));
+      return;
+    }
+    if (members.size() < rule.number()) {
+      stuck.add(
+          "%s: %d of %s must approve, and there %s"
+              .formatted(
+                  target.name(),
+                  rule.number(),
+                  String.join(", ", rule.approvers()),
+                  members.size() == 1 ? "is 1 member" : "are " + members.size() + " members"));
+    } else if (members.size() == rule.number()) {
+      subject.warning(
+          RunbookError.GATE_UNPASSABLE,
+          place,
+          "on %s nobody can pass this gate if %s asks for the run: who asks does not approve"
+              .formatted(target.name(), members.first()),
+          "add somebody to " + String.join(", ", rule.approvers()));
+    }
+    gate.expires()
+        .filter(expires -> expires.compareTo(rule.expires()) > 0)
+        .ifPresent(
+            expires ->
+                subject.error(
+                    RunbookError.VALUE_OUT_OF_BOUNDS,
+                    place,
+                    "\"expires\" is %s, but policy lets a gate on %s wait for %s at most"
+                        .formatted(
+                            DurationText.write(expires),
+                            target.name(),
+                            DurationText.write(rule.expires())),
+                    "shorten it, or leave it out"));
+  }
+
+  private List<String> members(String group, Somewhere target) {
+    String name = meansOwner(group) ? target.owner() : group;
+    return Optional.ofNullable(configuration.people().groups().get(name))
+        .map(Group::members)
+        .orElse(List.of());
+  }
+
+  private void groups(Subject subject, PlacedStep node, Gate gate) {
+    for (int i = 0; i < gate.approvers().size(); i++) {
+      String group = gate.approvers().get(i);
+      if (!meansOwner(group)
+          && Optional.ofNullable(configuration.people().groups().get(group))
+              .filter(found -> !found.members().isEmpty())
+              .isEmpty()) {
+        subject.unknown(
+            RunbookError.GATE_UNPASSABLE,
+            subject.sources().place(node.step(), "gate", "approvers", Integer.toString(i)),
+            "nobody is in the group \"%s\", of which an approval is asked".formatted(group),
+            group,
+            configuration.people().groups().keySet(),
+            "groups");
+      }
+    }
+  }
+
+  /** Gates are checked as they are outside incidents. */
+  private boolean meansOwner(String group) {
+    return group.equals(OWNER)
+        || (group.equals(IncidentView.COMMANDER)
+            && !configuration.people().groups().containsKey(group));
+  }
+}

@@ -1,0 +1,27 @@
+package dev.tasuki.runbook.check.safety;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.check.Rule;
+import dev.tasuki.runbook.check.Subject;
+import dev.tasuki.runbook.outline.PlacedStep;
+
+/** A step of {@code disruptive} or higher has a lock, its own or one around it. */
+public final class LockAroundDisruption implements Rule {
+  @Override
+  public void check(Subject subject) {
+    for (PlacedStep node : subject.outline().placedSteps()) {
+      boolean locked =
+          node.outwards().stream().anyMatch(placed -> !placed.step().cover().allLocks().isEmpty());
+      if (subject.risks(node.step(), Risk.DISRUPTIVE) && !locked) {
+        subject.error(
+            RunbookError.LOCK_MISSING,
+            subject.sources().place(node.step(), "action"),
+            "the step \"%s\" is %s and has no lock around it: two runs could do it at once"
+                .formatted(
+                    node.step().name(), subject.risk(node.step()).map(Risk::word).orElse("")),
+            "add \"lock: NAME\" to it, to a group around it, or at the top of the runbook");
+      }
+    }
+  }
+}

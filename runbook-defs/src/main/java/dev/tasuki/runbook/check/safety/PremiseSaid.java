@@ -1,0 +1,42 @@
+package dev.tasuki.runbook.check.safety;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.check.Rule;
+import dev.tasuki.runbook.check.Subject;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Trigger;
+import dev.tasuki.runbook.definition.TriggerStart;
+import java.util.Optional;
+
+/**
+ * What an alert starts or proposes says what must still be true before it changes something:
+ * approvers may answer hours after the alert is over.
+ */
+public final class PremiseSaid implements Rule {
+  @Override
+  public void check(Subject subject) {
+    Optional<Trigger> alert =
+        subject.definition().triggers().stream()
+            .filter(trigger -> trigger.start() != TriggerStart.DIAGNOSE)
+            .filter(trigger -> trigger.schedule().isEmpty())
+            .findFirst();
+    boolean changes = subject.body().stream().anyMatch(placed -> changes(subject, placed.step()));
+    if (subject.hasErrors()
+        || alert.isEmpty()
+        || !changes
+        || !subject.definition().premise().isEmpty()) {
+      return;
+    }
+    subject.warning(
+        RunbookError.PREMISE_MISSING,
+        subject.sources().place(alert.get()),
+        "an alert starts this runbook, and nothing checks after the approval whether the problem still exists",
+        "say what must still be true, such as premise: [ node-not-ready: { node:"
+            + " \"${params.node}\" } ]");
+  }
+
+  private static boolean changes(Subject subject, Step step) {
+    return subject.lasts(step)
+        || (step instanceof Step.Run run && subject.program().childChanges(run));
+  }
+}

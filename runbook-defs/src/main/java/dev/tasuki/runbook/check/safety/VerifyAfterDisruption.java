@@ -1,0 +1,55 @@
+package dev.tasuki.runbook.check.safety;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.check.Rule;
+import dev.tasuki.runbook.check.StepOrder;
+import dev.tasuki.runbook.check.Subject;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.PlacedStep;
+import java.util.List;
+import java.util.Set;
+
+/** After a step of {@code disruptive} or higher a read waits until all is well. */
+public final class VerifyAfterDisruption implements Rule {
+  /** These end only when AWS shows their effect. */
+  private static final Set<String> WAIT_THEMSELVES =
+      Set.of(
+          "aws.ec2.grow-volume",
+          "aws.ec2.isolate-instance",
+          "aws.ec2.release-instance",
+          "aws.eks.update-addon",
+          "aws.eks.update-cluster",
+          "aws.eks.update-nodegroup",
+          "aws.rds.cut-over",
+          "aws.route53.shift",
+          "aws.s3.restore-versions",
+          "aws.s3.revert-restore");
+
+  @Override
+  public void check(Subject subject) {
+    List<PlacedStep> body = subject.body();
+    List<PlacedStep> waiting = body.stream().filter(placed -> waits(subject, placed)).toList();
+    for (PlacedStep node : body) {
+      boolean disruptive =
+          subject.changes(node.step()) && subject.risks(node.step(), Risk.DISRUPTIVE);
+      boolean waitsItself =
+          node.step() instanceof Step.Action action && WAIT_THEMSELVES.contains(action.action());
+      if (disruptive
+          && !waitsItself
+          && waiting.stream().noneMatch(placed -> StepOrder.follows(placed, node))) {
+        subject.error(
+            RunbookError.VERIFY_MISSING,
+            subject.sources().place(node.step(), "action"),
+            "nothing waits for the effect of the step \"%s\"".formatted(node.step().name()),
+            "add a read with \"until\" and \"within\" after it");
+      }
+    }
+  }
+
+  private static boolean waits(Subject subject, PlacedStep placed) {
+    return placed.step() instanceof Step.Action action
+        && action.waits()
+        && !subject.changes(action);
+  }
+}

@@ -1,0 +1,99 @@
+package dev.tasuki.runbook.definition;
+
+import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.values.json.LeavesOutEmpty;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A runbook.
+ *
+ * @param id kebab-case; also the Temporal workflow type
+ * @param owner group that answers for it, with {@code @}
+ * @param symptoms what users see, in their words; the search reads them
+ * @param maxDuration running time without waits, users and holds
+ * @param cover locks, guards and {@code finally} of the whole body; it has no gate and no target
+ * @param premise guards that say what must still be true for the run to be worth anything; read
+ *     anew before approvers are asked, once they have answered, and before the first changes
+ * @param outputs name → expression, evaluated when the body reaches its end
+ * @param body one phase {@code STEPS}, or the phases that the author wrote, in their fixed order
+ */
+@LeavesOutEmpty
+public record RunbookDefinition(
+    String id,
+    String title,
+    String category,
+    String owner,
+    Optional<String> summary,
+    List<String> symptoms,
+    TargetKind target,
+    Duration maxDuration,
+    List<Parameter> parameters,
+    List<Trigger> triggers,
+    Cover cover,
+    List<GuardUse> premise,
+    SortedMap<String, Expression> outputs,
+    List<Phase> body) {
+  public RunbookDefinition {
+    symptoms = List.copyOf(symptoms);
+    parameters = List.copyOf(parameters);
+    triggers = List.copyOf(triggers);
+    premise = List.copyOf(premise);
+    outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
+    body = List.copyOf(body);
+  }
+
+  /** The same with another body. */
+  public RunbookDefinition with(Cover otherCover, List<Phase> otherBody) {
+    return new RunbookDefinition(
+        id,
+        title,
+        category,
+        owner,
+        summary,
+        symptoms,
+        target,
+        maxDuration,
+        parameters,
+        triggers,
+        otherCover,
+        premise,
+        outputs,
+        otherBody);
+  }
+
+  /** One that says no premise. */
+  public RunbookDefinition(
+      String id,
+      String title,
+      String category,
+      String owner,
+      Optional<String> summary,
+      TargetKind target,
+      Duration maxDuration,
+      List<Parameter> parameters,
+      List<Trigger> triggers,
+      Cover cover,
+      SortedMap<String, Expression> outputs,
+      List<Phase> body) {
+    this(
+        id,
+        title,
+        category,
+        owner,
+        summary,
+        List.of(),
+        target,
+        maxDuration,
+        parameters,
+        triggers,
+        cover,
+        List.of(),
+        outputs,
+        body);
+  }
+}

@@ -1,0 +1,49 @@
+package dev.tasuki.runbook.expression;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Which variables expressions and templates name, by their syntax tree. Thread-safe. */
+public final class References {
+  private static final ExpressionCache<String, SortedSet<Reference>> KNOWN =
+      new ExpressionCache<>(400_000);
+
+  private References() {}
+
+  /** Of one expression; none if it cannot be parsed. */
+  public static SortedSet<Reference> of(String expression) {
+    return KNOWN.get(expression, expression, References::read);
+  }
+
+  private static SortedSet<Reference> read(String expression) {
+    return FieldPath.of(expression)
+        .map(path -> Collections.unmodifiableSortedSet(new TreeSet<>(List.of(path.reference()))))
+        .orElseGet(() -> CelEnvironment.parse(expression).references());
+  }
+
+  /** Of all templates in a JSON tree. */
+  public static SortedSet<Reference> ofTemplates(Object jsonTree) {
+    SortedSet<Reference> all = new TreeSet<>();
+    switch (jsonTree) {
+      case String text -> {
+        for (TemplateText.Part part : TemplateText.parse(text).parts()) {
+          if (part instanceof TemplateText.Code code) {
+            all.addAll(of(code.text()));
+          }
+        }
+      }
+      case Map<?, ?> map ->
+          map.forEach(
+              (key, value) -> {
+                all.addAll(ofTemplates(key.toString()));
+                all.addAll(ofTemplates(value));
+              });
+      case List<?> list -> list.forEach(item -> all.addAll(ofTemplates(item)));
+      default -> {}
+    }
+    return all;
+  }
+}

@@ -1,0 +1,263 @@
+package dev.tasuki.runbook.iam;
+
+import dev.tasuki.catalogue.Permission;
+import dev.tasuki.catalogue.aws.operation.AwsOperation;
+import dev.tasuki.catalogue.aws.operation.AwsOperation.IamAction;
+import dev.tasuki.catalogue.aws.operation.AwsService;
+import dev.tasuki.catalogue.aws.operation.AwsServices;
+import dev.tasuki.catalogue.aws.operation.ReviewedRow;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.targets.Ring;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.incidents.drill.Inject;
+import dev.tasuki.runbook.iam.AccountCalls.WrittenCall;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The least that some runbooks need in one account, by identity. */
+public final class LeastRights {
+  private static final String PASS_ROLE = "iam:PassRole";
+  static final String DOCTOR = "tasuki doctor";
+
+  private final Account account;
+  private final ResourceArns arns;
+  private final IdentityRights read = new IdentityRights();
+  private final IdentityRights change = new IdentityRights();
+
+  public LeastRights(
+      TasukiConfiguration configuration, Account account, List<PinnedRunbook> runbooks) {
+    this.account = account;
+    Collection<Cluster> clusters = configuration.clusters().values();
+    List<String> regions = AccountScope.regions(account, clusters);
+    arns =
+        new ResourceArns(
+            account.partition(), regions.size() == 1 ? regions.getFirst() : "*", account.id());
+    SystemRights systems =
+        new SystemRights(
+            configuration, account, read, account.changeable() ? change : new IdentityRights());
+    for (PinnedRunbook runbook : runbooks) {
+      // Nobody is to write or delete logs where no drill can be.
+      if (runbook.definition().id().equals(Inject.PLANTS_LOGS)
+          && !configuration.incidents().forDrills(account.name())) {
+        continue;
+      }
+      for (WrittenCall call : AccountCalls.of(runbook, account, clusters)) {
+        systems.add(call, runbook.definition().id());
+        if (call.here()) {
+          add(call, runbook.definition().id());
+        }
+      }
+    }
+    allowRings(configuration);
+    for (String action : change.actions()) {
+      LimitReads.before(action, account.limits())
+          .forEach(
+              needed ->
+                  change
+                      .neededBy(action)
+                      .forEach(runbook -> read.allow(needed, ResourceArns.ANY, runbook)));
+    }
+    read.allow(
+        "iam:SimulatePrincipalPolicy",
+        account.read().isPresent() ? roles() : ResourceArns.ANY,
+        DOCTOR);
+    if (account.read().isEmpty()) {
+      read.allow("iam:GetRole", ResourceArns.ANY, DOCTOR);
+    }
+    denyProtected(AccountScope.roles(account, clusters));
+  }
+
+  private void allowRings(TasukiConfiguration configuration) {
+    TargetLookup targets = new TargetLookup(configuration);
+    for (Ring ring : configuration.rings().values()) {
+      if (ring.waves().stream()
+          .flatMap(wave -> wave.targets().stream())
+          .flatMap(name -> targets.find(name).stream())
+          .filter(target -> target.account().equals(account.name()))
+          .flatMap(target -> ring.signal(target, configuration.systems()).stream())
+          .anyMatch(Ring.Signal.CLOUDWATCH::equals)) {
+        read.allow("cloudwatch:DescribeAlarms", ResourceArns.ANY, "ring " + ring.name());
+      }
+    }
+  }
+
+  public Account account() {
+    return account;
+  }
+
+  public IdentityRights read() {
+    return read;
+  }
+
+  public IdentityRights change() {
+    return change;
+  }
+
+  /** What the worker's own identity needs to assume the roles. */
+  public IdentityRights worker() {
+    IdentityRights worker = new IdentityRights();
+    Stream.of("sts:AssumeRole", "sts:SetSourceIdentity", "sts:TagSession")
+        .forEach(action -> worker.allow(action, roles(), DOCTOR));
+    return worker;
+  }
+
+  private List<String> roles() {
+    return AccountScope.roles(account, List.of());
+  }
+
+  private void add(WrittenCall call, String runbook) {
+    if (call.facts().action().equals("aws.call")) {
+      addOperation(call, runbook);
+      return;
+    }
+    List<String> actions =
+        call.facts().permissions().stream()
+            .flatMap(
+                needed ->
+                    needed instanceof Permission.Iam iam ? Stream.of(iam.action()) : Stream.empty())
+            .toList();
+    IdentityRights acting = acting(call);
+    List<RequestText> texts = RequestText.in(call.inputs());
+    for (String name : actions) {
+      IamAction action = known(name);
+      if (name.startsWith("kms:")
+          || (call.facts().action().startsWith("aws.athena.") && !name.startsWith("athena:"))) {
+        acting.allowByService(name);
+      } else if (name.equals(PASS_ROLE)) {
+        passRole(acting, texts, runbook);
+      } else if (!action.access().orElse("").matches("List|Read")) {
+        acting.allow(name, resources(action, changed(call)), runbook);
+      } else {
+        read.allow(
+            name, name.contains("Simulate") ? ResourceArns.ANY : resources(action, texts), runbook);
+        // Who copies an object reads it.
+        if (name.startsWith("s3:GetObject")) {
+          acting.allow(name, resources(action, texts), runbook);
+        }
+      }
+    }
+  }
+
+  /** The inputs of a typed action, named as the parameters that they become. */
+  private static List<RequestText> changed(WrittenCall call) {
+    if (!call.facts().action().equals("aws.rds.cut-over")) {
+      return RequestText.in(call.inputs());
+    }
+    List<Object> names =
+        Stream.of("name", "replacement", "retired")
+            .map(input -> call.inputs().getOrDefault(input, "*"))
+            .toList();
+    return RequestText.in(Map.of("dbInstanceIdentifier", names, "dbClusterIdentifier", names));
+  }
+
+  /** What an account that is never changed would need to change is dropped. */
+  private IdentityRights acting(WrittenCall call) {
+    if (!call.facts().risk().changes()) {
+      return read;
+    }
+    return account.changeable() ? change : new IdentityRights();
+  }
+
+  private void addOperation(WrittenCall call, String runbook) {
+    AwsService service = AwsServices.of(String.valueOf(call.inputs().get("service")));
+    String operation = String.valueOf(call.inputs().get("operation"));
+    Object params = call.inputs().getOrDefault("params", Map.of());
+    request(acting(call), service.operation(operation), params, runbook);
+    ReviewedRow row = service.row(operation);
+    Stream.concat(
+            row.facts().map(ReviewedRow.FactsRead::read).stream(),
+            row.probe().map(ReviewedRow.EffectRead::read).stream())
+        .forEach(
+            look ->
+                request(
+                    read,
+                    service.operation(look.operation()),
+                    AccountCalls.patterns(look.with(), Map.of("params", params)),
+                    runbook));
+  }
+
+  private void request(
+      IdentityRights identity, AwsOperation operation, Object params, String runbook) {
+    // Parameters that are one expression may hold anything.
+    List<RequestText> texts =
+        RequestText.in(params instanceof Map ? params : Map.of("tags", "*", "role", "*"));
+    for (IamAction action : operation.iam()) {
+      identity.allow(action.action(), resources(action, texts), runbook);
+      String prefix = action.action().replaceFirst(":.*", ":");
+      for (String dependent : action.dependent()) {
+        if (dependent.equals(PASS_ROLE)) {
+          passRole(identity, texts, runbook);
+        } else if (!dependent.startsWith(prefix)) {
+          identity.allowByService(dependent);
+        } else if (!dependent.contains("Tag")
+            || texts.stream().anyMatch(RequestText::isTag)
+            || action.action().matches("rds:(Create|Copy|Restore).*")) {
+          identity.allow(dependent, resources(known(dependent), texts), runbook);
+        }
+      }
+    }
+  }
+
+  /** Only where an input names a role, since this right can lead to any other. */
+  private static void passRole(IdentityRights identity, List<RequestText> texts, String runbook) {
+    texts.stream()
+        .filter(RequestText::passesRole)
+        .map(RequestText::value)
+        .forEach(
+            role ->
+                identity.allow(
+                    PASS_ROLE,
+                    List.of(
+                        role.matches("arn:[a-z-]+:iam::[\\d*]+:role/[\\w+=,.@/*-]+") ? role : "*"),
+                    runbook));
+  }
+
+  private List<String> resources(IamAction action, List<RequestText> texts) {
+    // A principal is a user or a role, and the action for the other kind is not needed.
+    return texts.stream()
+        .filter(
+            text ->
+                action.action().startsWith("iam:")
+                    && text.field().equals("principal")
+                    && text.value().matches("arn:[a-z-]+:iam::[\\d*]+:(role|user)/[\\w+=,.@/*-]+"))
+        .findFirst()
+        .map(
+            principal ->
+                action.action().contains(principal.value().contains(":role/") ? "User" : "Role")
+                    ? List.<String>of()
+                    : List.of(principal.value()))
+        .orElseGet(() -> arns.of(action, texts));
+  }
+
+  private static IamAction known(String action) {
+    return AwsServices.iamAction(action)
+        .orElseGet(() -> new IamAction(action, Optional.empty(), List.of(), List.of()));
+  }
+
+  /** The limits once more, so that AWS keeps them for a worker that does not. */
+  private void denyProtected(List<String> ownRoles) {
+    if (!change.actions().isEmpty()) {
+      IamStatement.denyProtected(ResourceArns.ANY, account.limits()).forEach(change::deny);
+    }
+    List<String> ofIam =
+        change.actions().stream().filter(action -> action.startsWith("iam:")).toList();
+    if (ofIam.isEmpty()) {
+      return;
+    }
+    String iam = "arn:%s:iam::%s:".formatted(account.partition(), account.id());
+    List<String> kept = new ArrayList<>(ownRoles);
+    kept.add(iam + "policy" + RoleTemplates.POLICY_PATH + "*");
+    for (String name : account.limits().breakGlass()) {
+      Stream.of("role/", "role/*/", "user/", "user/*/", "group/", "group/*/")
+          .forEach(kind -> kept.add(iam + kind + name));
+    }
+    change.deny(new IamStatement(false, ofIam, kept, Map.of()));
+  }
+}

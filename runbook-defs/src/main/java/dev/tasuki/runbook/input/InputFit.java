@@ -1,0 +1,112 @@
+package dev.tasuki.runbook.input;
+
+import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.catalogue.value.InputLimits;
+import dev.tasuki.catalogue.value.InputLimits.LimitKind;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.type.DurationText;
+import dev.tasuki.values.type.MomentText;
+import dev.tasuki.values.type.ValueType;
+import dev.tasuki.values.type.VisibleText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Whether a JSON value is one that an input takes. */
+final class InputFit {
+  private static final int SHOWN = 80;
+
+  private final ContractSchema.Input input;
+  private final List<String> complaints = new ArrayList<>();
+
+  InputFit(ContractSchema.Input input) {
+    this.input = input;
+  }
+
+  List<String> complaints(Object value) {
+    fits(value, input.type());
+    return List.copyOf(complaints);
+  }
+
+  private void fits(Object value, ValueType type) {
+    switch (type) {
+      case ValueType.Text _ when value instanceof String -> limits(type, value);
+      case ValueType.Secret _ when value instanceof String text && text.startsWith("secret:") ->
+          limits(type, value);
+      case ValueType.Int _ when value instanceof Long || value instanceof Integer ->
+          limits(type, value);
+      case ValueType.Real _ when value instanceof Number -> limits(type, value);
+      case ValueType.Bool _ when value instanceof Boolean -> {}
+      case ValueType.Span _
+          when value instanceof String text && DurationText.parse(text).isPresent() ->
+          limits(type, value);
+      case ValueType.Moment _
+          when value instanceof String text && MomentText.parse(text).isPresent() -> {}
+      case ValueType.Listing list when value instanceof List<?> items -> {
+        items.forEach(item -> fits(item, list.of()));
+        limits(type, items);
+      }
+      case ValueType.Mapping map when value instanceof Map<?, ?> entries -> {
+        entries.values().forEach(entry -> fits(entry, map.of()));
+        limits(type, entries.values());
+      }
+      case ValueType.Structure _ when value instanceof Map<?, ?> fields -> fields(fields);
+      case ValueType.Maybe maybe -> fits(value, maybe.of());
+      case ValueType.Dyn _ -> {}
+      case ValueType.Secret _ ->
+          complaints.add(
+              "the input \"%s\" takes a reference to a secret, \"secret:provider/name\""
+                  .formatted(input.name()));
+      case ValueType.Text _,
+          ValueType.Int _,
+          ValueType.Real _,
+          ValueType.Bool _,
+          ValueType.Span _,
+          ValueType.Moment _,
+          ValueType.Listing _,
+          ValueType.Mapping _,
+          ValueType.Structure _ ->
+          complaints.add(
+              "the input \"%s\" is \"%s\", expected %s%s"
+                  .formatted(
+                      input.name(),
+                      shown(value),
+                      type.word(),
+                      input.example().isEmpty() ? "" : ", such as \"" + input.example() + "\""));
+    }
+  }
+
+  private void fields(Map<?, ?> given) {
+    given.forEach(
+        (name, value) ->
+            input
+                .field(String.valueOf(name))
+                .ifPresentOrElse(
+                    field -> complaints.addAll(new InputFit(field).complaints(value)),
+                    () ->
+                        complaints.add(
+                            "\"%s\" has no field \"%s\""
+                                .formatted(input.name(), shown(String.valueOf(name))))));
+    for (ContractSchema.Input field : input.fields()) {
+      if (field.required() && !given.containsKey(field.name())) {
+        complaints.add(
+            "\"%s\" needs the field \"%s\": %s"
+                .formatted(input.name(), field.name(), field.description()));
+      }
+    }
+  }
+
+  private void limits(ValueType type, Object value) {
+    String example = "; such as \"" + input.example() + "\"";
+    new InputLimits(input, InputFit::shown)
+        .brokenBy(type, value)
+        .map(broken -> broken.message() + (broken.kind() == LimitKind.PATTERN ? example : ""))
+        .ifPresent(complaints::add);
+  }
+
+  static String shown(Object value) {
+    String text = value instanceof String plain ? VisibleText.of(plain) : Json.write(value);
+    return ShortText.of(text, SHOWN);
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * The runbooks of an installation: those in its folders or its reviewed bundle, and behind them the
+ * ones that Tasuki ships.
+ *
+ * <p>Enter by {@link dev.tasuki.runbook.library.Library}; a bundle is read and written by {@link
+ * dev.tasuki.runbook.library.BundleFile}. The shipped files are resources below this package.
+ */
+@NullMarked
+package dev.tasuki.runbook.library;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,170 @@
+package dev.tasuki.runbook.link;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.expression.TemplateText;
+import dev.tasuki.runbook.expression.TranslatedExpression;
+import dev.tasuki.runbook.parse.EachFile;
+import dev.tasuki.runbook.parse.ParsedRunbook;
+import dev.tasuki.runbook.parse.ParsedTexts;
+import dev.tasuki.values.problem.NearestName;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The texts of all files in other languages. */
+public final class Translations {
+  /** Language, then id, then key. */
+  private final SortedMap<String, SortedMap<String, SortedMap<String, String>>> texts =
+      new TreeMap<>();
+
+  /**
+   * These texts.
+   *
+   * @param files earlier ones win
+   * @param problems takes what they lack, have too many, or may not say
+   */
+  public static Translations of(List<ParsedTexts> files, Directory directory, Problems problems) {
+    Translations all = new Translations();
+    for (Judged one : EachFile.map(files, file -> judged(file, directory))) {
+      problems.addAll(one.problems());
+      one.given()
+          .ifPresent(
+              given ->
+                  all.texts
+                      .computeIfAbsent(one.file().language().text(), language -> new TreeMap<>())
+                      .putIfAbsent(one.file().id().orElseThrow(), given));
+    }
+    return all;
+  }
+
+  /** {@code given}: those of its texts that may be used; absent if they are nobody's. */
+  private record Judged(
+      ParsedTexts file, Optional<SortedMap<String, String>> given, List<Problem> problems) {}
+
+  private static Judged judged(ParsedTexts file, Directory directory) {
+    if (file.id().isEmpty()) {
+      return new Judged(file, Optional.empty(), List.of());
+    }
+    String id = file.id().get();
+    Optional<ParsedRunbook> original = directory.runnable(id).or(() -> directory.guard(id));
+    if (original.isEmpty()) {
+      return new Judged(file, Optional.empty(), List.of(ofNobody(file, id, directory)));
+    }
+    Problems problems = new Problems();
+    SortedMap<String, String> given = given(file, id, original.get().definition(), problems);
+    return new Judged(file, Optional.of(given), problems.sorted());
+  }
+
+  private static Problem ofNobody(ParsedTexts file, String id, Directory directory) {
+    SortedSet<String> known = new TreeSet<>(directory.runnableIds());
+    known.addAll(directory.guardIds());
+    Problem problem =
+        Problem.error(
+            RunbookError.FILE_UNKNOWN,
+            file.language().place(),
+            "by their file's name these are texts of \"%s\", which is no runbook, block or guard"
+                .formatted(id));
+    return NearestName.hint(id, known, "ids").map(problem::withHint).orElse(problem);
+  }
+
+  private static SortedMap<String, String> given(
+      ParsedTexts file, String id, RunbookDefinition original, Problems problems) {
+    SortedMap<String, String> wanted = Translation.texts(original);
+    NavigableMap<String, String> given = new TreeMap<>();
+    for (Map.Entry<String, Scalar> entry : file.texts().entrySet()) {
+      String key = entry.getKey();
+      if (!wanted.containsKey(key)) {
+        Scalar written = file.keys().getOrDefault(key, entry.getValue());
+        Problem problem =
+            Problem.warning(
+                RunbookError.TEXT_MISSING,
+                written.place(),
+                "\"%s\" has no text \"%s\"".formatted(id, key));
+        problems.add(
+            NearestName.of(key, wanted.keySet())
+                .map(near -> problem.withHint("did you mean \"" + near + "\"?"))
+                .orElse(problem.withHint("remove it")));
+      } else if (templatesFit(
+          entry.getValue(), wanted.getOrDefault(key, ""), file.language().text(), problems)) {
+        given.put(key, entry.getValue().text());
+      }
+    }
+    missing(file, wanted, problems);
+    return given;
+  }
+
+  private static void missing(
+      ParsedTexts file, SortedMap<String, String> wanted, Problems problems) {
+    List<String> missing = new ArrayList<>(wanted.keySet());
+    missing.removeAll(file.texts().keySet());
+    if (!missing.isEmpty()) {
+      problems.add(
+          Problem.warning(
+                  RunbookError.TEXT_MISSING,
+                  file.language().place(),
+                  "there is no translation of: " + String.join(", ", missing))
+              .withHint("they are shown as they stand in the runbook"));
+    }
+  }
+
+  /** Only what has been checked in the original may be evaluated, in whatever words. */
+  private static boolean templatesFit(
+      Scalar translated, String original, String language, Problems problems) {
+    SortedSet<String> checked = codes(original);
+    TemplateText template = TemplateText.parse(translated.text());
+    boolean fit = true;
+    if (template.flaw().isPresent()) {
+      TemplateText.Flaw flaw = template.flaw().get();
+      problems.error(
+          RunbookError.TEMPLATE_INVALID, translated.placeOf(flaw.offset(), 2), flaw.message());
+      return false;
+    }
+    for (TemplateText.Part part : template.parts()) {
+      if (part instanceof TemplateText.Code code
+          && !checked.contains(code.text().strip())
+          && checked.stream()
+              .noneMatch(one -> TranslatedExpression.fits(one, code.text(), language))) {
+        fit = false;
+        problems.error(
+            RunbookError.TEMPLATE_INVALID,
+            translated.placeOf(code.offset(), code.text().length()),
+            "\"${%s}\" is not in the original text".formatted(code.text()),
+            checked.isEmpty()
+                ? "the original has no template"
+                : "it has: "
+                    + checked.stream()
+                        .map(text -> "${" + text + "}")
+                        .collect(Collectors.joining(", ")));
+      }
+    }
+    return fit;
+  }
+
+  private static SortedSet<String> codes(String text) {
+    SortedSet<String> codes = new TreeSet<>();
+    for (TemplateText.Part part : TemplateText.parse(text).parts()) {
+      if (part instanceof TemplateText.Code code) {
+        codes.add(code.text().strip());
+      }
+    }
+    return codes;
+  }
+
+  /** Into a language of two letters; into one that nobody has written, nothing is translated. */
+  public Translation into(String language) {
+    SortedMap<String, SortedMap<String, String>> byId =
+        texts.getOrDefault(language, new TreeMap<>());
+    return new Translation(id -> byId.getOrDefault(id, new TreeMap<>()));
+  }
+}

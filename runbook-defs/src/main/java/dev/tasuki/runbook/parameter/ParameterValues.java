@@ -1,0 +1,192 @@
+package dev.tasuki.runbook.parameter;
+
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.problem.NearestName;
+import dev.tasuki.values.type.Values;
+import dev.tasuki.values.type.VisibleText;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Checks what is given for a runbook's parameters, and makes it visible to expressions. */
+public final class ParameterValues {
+  private static final int LONGEST_SHOWN = 80;
+
+  private ParameterValues() {}
+
+  /**
+   * What came of a check.
+   *
+   * @param values complete, with defaults, as JSON values; of no use if there are complaints
+   * @param complaints empty if all is well
+   */
+  public record Checked(SortedMap<String, Object> values, List<Complaint> complaints) {
+    public Checked {
+      values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+      complaints = List.copyOf(complaints);
+    }
+
+    public boolean ok() {
+      return complaints.isEmpty();
+    }
+  }
+
+  /** One thing that is wrong; the message names the parameter and quotes the value. */
+  public record Complaint(String parameter, String message, Optional<String> hint) {
+    /** Message and hint in one sentence or two. */
+    public String text() {
+      return hint.map(h -> message + "; " + h).orElse(message);
+    }
+  }
+
+  /**
+   * Checks given values, which are JSON values or text as it is typed on a command line ({@code 3},
+   * {@code true}, {@code 90s}, {@code a,b}), and fills in defaults. All complaints at once.
+   */
+  public static Checked check(RunbookDefinition runbook, Map<String, ?> given) {
+    return check(runbook.parameters(), "runbook " + runbook.id(), given);
+  }
+
+  /** As above, for what is no runbook: a block, a guard, the fields of a form. */
+  public static Checked check(List<Parameter> parameters, Map<String, ?> given) {
+    return check(parameters, "it", given);
+  }
+
+  private static Checked check(List<Parameter> parameters, String owner, Map<String, ?> written) {
+    SortedMap<String, Object> given = renamed(parameters, written);
+    SortedMap<String, Object> values = new TreeMap<>();
+    List<Complaint> complaints = new ArrayList<>();
+    SortedSet<String> known = new TreeSet<>();
+    for (Parameter parameter : parameters) {
+      known.add(parameter.name());
+      Optional<Object> value = Optional.ofNullable(given.get(parameter.name()));
+      if (value.isEmpty()) {
+        parameter.defaultValue().ifPresent(preset -> values.put(parameter.name(), preset));
+        if (parameter.required()) {
+          complaints.add(missing(parameter));
+        }
+        continue;
+      }
+      switch (ParameterReading.of(parameter, value.get())) {
+        case ParameterReading.Good good -> values.put(parameter.name(), good.json());
+        case ParameterReading.Bad bad -> complaints.add(wrong(parameter, value.get(), bad));
+      }
+    }
+    for (String name : given.keySet()) {
+      if (!known.contains(name)) {
+        complaints.add(
+            givenTwice(parameters, name)
+                .orElseGet(
+                    () ->
+                        new Complaint(
+                            name,
+                            "%s has no parameter \"%s\"".formatted(owner, shown(name)),
+                            NearestName.hint(name, known, "parameters"))));
+      }
+    }
+    return new Checked(values, complaints);
+  }
+
+  /**
+   * The values under the present names of their parameters. A former name stays only beside the
+   * present one with another value, which is a mistake: see {@link #givenTwice}.
+   */
+  public static SortedMap<String, Object> renamed(
+      List<Parameter> parameters, Map<String, ?> given) {
+    NavigableMap<String, Object> values = new TreeMap<>(given);
+    for (Parameter parameter : parameters) {
+      Object former = parameter.formerly().map(values::remove).orElse(null);
+      if (former != null) {
+        Object present = values.putIfAbsent(parameter.name(), former);
+        if (present != null && !same(parameter, present, former)) {
+          values.put(parameter.formerly().orElseThrow(), former);
+        }
+      }
+    }
+    return values;
+  }
+
+  private static boolean same(Parameter parameter, Object one, Object other) {
+    return one.equals(other)
+        || (ParameterReading.of(parameter, one) instanceof ParameterReading.Good good
+            && good.equals(ParameterReading.of(parameter, other)));
+  }
+
+  /** The complaint about a former name that {@link #renamed} has left; empty for other names. */
+  public static Optional<Complaint> givenTwice(List<Parameter> parameters, String name) {
+    return parameters.stream()
+        .filter(parameter -> parameter.formerly().equals(Optional.of(name)))
+        .findFirst()
+        .map(
+            parameter ->
+                new Complaint(
+                    name,
+                    "parameter %s is also given under its former name \"%s\", with another value"
+                        .formatted(parameter.name(), name),
+                    Optional.of("give only %s".formatted(parameter.name()))));
+  }
+
+  private static Complaint missing(Parameter parameter) {
+    return new Complaint(
+        parameter.name(),
+        "parameter %s is missing; it is a %s%s"
+            .formatted(
+                parameter.name(),
+                parameter.type().word(),
+                parameter.description().map(text -> ": " + text).orElse("")),
+        Optional.of("give %s=VALUE".formatted(parameter.name())));
+  }
+
+  private static Complaint wrong(Parameter parameter, Object value, ParameterReading.Bad bad) {
+    return new Complaint(
+        parameter.name(),
+        "parameter %s is \"%s\", expected %s"
+            .formatted(parameter.name(), shown(value.toString()), bad.expected()),
+        parameter.choices().isEmpty()
+            ? Optional.empty()
+            : NearestName.of(
+                    value.toString(), parameter.choices().stream().map(Object::toString).toList())
+                .map(name -> "did you mean \"" + name + "\"?"));
+  }
+
+  private static String shown(String given) {
+    String text = VisibleText.of(given);
+    return ShortText.of(text, LONGEST_SHOWN);
+  }
+
+  /**
+   * Checked values as the variable {@code params}: durations and timestamps typed, optional
+   * parameters as optionals.
+   *
+   * @throws dev.tasuki.problem.RunbookException {@code EXPRESSION_INVALID} when a value does not
+   *     have its parameter's type
+   */
+  public static SortedMap<String, Object> bind(
+      RunbookDefinition runbook, SortedMap<String, Object> json) {
+    return bind(runbook.parameters(), json);
+  }
+
+  /** As above, for what is no runbook. */
+  public static SortedMap<String, Object> bind(
+      List<Parameter> parameters, SortedMap<String, Object> json) {
+    SortedMap<String, Object> bound = new TreeMap<>();
+    for (Parameter parameter : parameters) {
+      Object value = json.get(parameter.name());
+      if (value != null) {
+        bound.put(parameter.name(), Values.fromJson(value, ParameterReading.typeOf(parameter)));
+      } else if (parameter.optional()) {
+        bound.put(parameter.name(), Optional.empty());
+      }
+    }
+    return Collections.unmodifiableSortedMap(bound);
+  }
+}

@@ -1,0 +1,133 @@
+package dev.tasuki.runbook.parse;
+
+import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.definition.Cover;
+import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.GuardUse;
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.Phase;
+import dev.tasuki.runbook.definition.PhaseName;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Trigger;
+import dev.tasuki.runbook.parse.step.CoverParser;
+import dev.tasuki.runbook.parse.step.StepParser;
+import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.yaml.MappingReader;
+import dev.tasuki.values.yaml.YamlNode;
+import dev.tasuki.values.yaml.YamlNode.Mapping;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Reads a runbook's file into its definition. */
+final class RunbookParser {
+  private static final Duration DEFAULT_MAX_DURATION = Duration.ofHours(2);
+
+  private final FileContext file;
+  private final MappingReader top;
+
+  private RunbookParser(FileContext file, MappingReader top) {
+    this.file = file;
+    this.top = top;
+  }
+
+  static ParsedRunbook parse(String name, Mapping root, Problems problems) {
+    MappingReader top = MappingReader.of(root, "the runbook", problems).orElseThrow();
+    return new RunbookParser(new FileContext(name, FileKind.RUNBOOK, problems), top).runbook(root);
+  }
+
+  private ParsedRunbook runbook(Mapping root) {
+    Optional<Scalar> id = top.requireScalar("runbook");
+    id.ifPresent(scalar -> NameRules.checkId(scalar, "the runbook's id", file.problems));
+    String title = top.requireText("title").orElse("");
+    String category = top.requireText("category").orElse("");
+    String owner = owner();
+    var _ = top.word("replaces", Keywords.REPLACED);
+    Optional<String> summary = top.text("summary");
+    List<String> symptoms = top.texts("symptoms").stream().map(Scalar::text).toList();
+    TargetKind target =
+        top.require("target")
+            .flatMap(value -> top.word("target", Keywords.TARGETS))
+            .orElse(TargetKind.NONE);
+    Duration maxDuration = top.duration("max-duration").orElse(DEFAULT_MAX_DURATION);
+    List<Parameter> parameters = new ParameterParser(file).parameters(top.entries("parameters"));
+    List<Trigger> triggers = triggers();
+    OnFailure inherited = top.word("on-failure", Keywords.ON_FAILURE).orElse(OnFailure.HOLD);
+    StepParser steps = new StepParser(file, inherited);
+    List<Phase> body = body(steps);
+    CoverParser covers = new CoverParser(steps);
+    Cover cover = covers.ofBody(top);
+    List<GuardUse> premise = covers.guards(top, "premise");
+    SortedMap<String, Expression> outputs =
+        ValueParser.expressions(file, top.entries("outputs"), "the output");
+    top.done();
+    RunbookDefinition definition =
+        new RunbookDefinition(
+            id.map(Scalar::text).orElse(""),
+            title,
+            category,
+            owner,
+            summary,
+            symptoms,
+            target,
+            maxDuration,
+            parameters,
+            triggers,
+            cover,
+            premise,
+            outputs,
+            body);
+    file.sources.put(definition, root);
+    return new ParsedRunbook(FileKind.RUNBOOK, definition, file.sources, file.broken);
+  }
+
+  private String owner() {
+    Optional<Scalar> owner = top.requireScalar("owner");
+    owner.ifPresent(scalar -> ValueParser.checkGroup(file, scalar, "the owner"));
+    return owner.map(Scalar::text).orElse("");
+  }
+
+  private List<Trigger> triggers() {
+    return file.each(
+        top.list("triggers"),
+        item ->
+            MappingReader.of(item, "the trigger", file.problems)
+                .map(reader -> new TriggerParser(file).trigger(reader)));
+  }
+
+  private List<Phase> body(StepParser steps) {
+    List<Phase> phases = new ArrayList<>();
+    for (PhaseName name : Keywords.PHASES) {
+      top.find(name.word()).ifPresent(list -> phases.add(phase(name, steps)));
+    }
+    Optional<YamlNode> plain = top.find(PhaseName.STEPS.word());
+    if (plain.isPresent() && !phases.isEmpty()) {
+      file.problems.error(
+          RunbookError.KEY_MISPLACED,
+          top.keyPlace("steps"),
+          "a body has either \"steps\" or phases, this one has both",
+          "move these steps into a phase");
+    }
+    if (plain.isPresent()) {
+      phases.add(phase(PhaseName.STEPS, steps));
+    }
+    boolean written = phases.stream().anyMatch(phase -> !top.list(phase.name().word()).isEmpty());
+    if (!written) {
+      file.problems.error(
+          RunbookError.KEY_MISSING,
+          top.place(),
+          "the runbook has no steps",
+          "write \"steps:\" or phases such as \"preflight:\" and \"act:\"");
+    }
+    return phases;
+  }
+
+  private Phase phase(PhaseName name, StepParser steps) {
+    return new Phase(name, steps.steps(top.list(name.word())));
+  }
+}

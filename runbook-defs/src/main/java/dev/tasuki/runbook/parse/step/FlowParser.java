@@ -1,0 +1,85 @@
+package dev.tasuki.runbook.parse.step;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.FinishOutcome;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.parse.FileContext;
+import dev.tasuki.runbook.parse.Keywords;
+import dev.tasuki.runbook.parse.NameRules;
+import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.values.yaml.MappingReader;
+import dev.tasuki.values.yaml.YamlNode.Entry;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Reads the steps that touch nothing outside: {@code wait}, {@code set}, {@code assert}, {@code
+ * finish}.
+ */
+public final class FlowParser {
+  private final FileContext file;
+
+  public FlowParser(FileContext file) {
+    this.file = file;
+  }
+
+  public Optional<Step> pause(Step.Head head, MappingReader reader) {
+    return reader.requireText("wait").map(time -> new Step.Wait(head, new Template(time)));
+  }
+
+  public Step set(Step.Head head, MappingReader reader) {
+    List<Entry> entries = reader.entries("set");
+    entries.forEach(entry -> file.takeVariable(entry.key()));
+    if (entries.isEmpty()) {
+      file.problems.error(
+          RunbookError.KEY_MISSING,
+          reader.keyPlace("set"),
+          "the \"set\" names no value",
+          "write set: { name: expression }");
+    }
+    return new Step.Set(head, ValueParser.expressions(file, entries, "the variable"));
+  }
+
+  public Optional<Step> assertion(Step.Head head, MappingReader reader) {
+    Optional<String> condition = reader.requireText("assert");
+    Optional<String> message = reader.requireText("message");
+    return condition.map(
+        text -> new Step.Assert(head, new Expression(text), new Template(message.orElse(""))));
+  }
+
+  public Optional<Step> finish(Step.Head head, MappingReader reader) {
+    return reader.mapping("finish").flatMap(inner -> finishing(head, inner));
+  }
+
+  private Optional<Step> finishing(Step.Head head, MappingReader reader) {
+    Optional<FinishOutcome> outcome =
+        reader.require("outcome").flatMap(v -> reader.word("outcome", Keywords.OUTCOMES));
+    Optional<String> message = reader.requireText("message");
+    Optional<Scalar> next = reader.scalar("next");
+    SortedMap<String, Object> with = ValueParser.inputs(reader);
+    next.filter(id -> !ValueParser.isTemplate(id.text()))
+        .ifPresent(id -> NameRules.checkId(id, "the next runbook's id", file.problems));
+    if (outcome.filter(word -> word != FinishOutcome.HANDED_OVER).isPresent()) {
+      file.misplaced(
+          reader,
+          "next",
+          "\"next\" proposes a runbook to responders, so it needs \"outcome: handed-over\"");
+    }
+    if (reader.find("next").isEmpty()) {
+      file.misplaced(reader, "with", "\"with\" gives parameters to \"next\", which is not there");
+    }
+    reader.done();
+    return outcome.map(
+        word ->
+            new Step.Finish(
+                head,
+                word,
+                new Template(message.orElse("")),
+                next.map(Scalar::text).map(Template::new),
+                with));
+  }
+}

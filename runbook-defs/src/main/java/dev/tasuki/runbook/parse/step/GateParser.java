@@ -1,0 +1,43 @@
+package dev.tasuki.runbook.parse.step;
+
+import dev.tasuki.runbook.definition.Gate;
+import dev.tasuki.runbook.definition.OnDenied;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.parse.FileContext;
+import dev.tasuki.runbook.parse.Keywords;
+import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.values.yaml.MappingReader;
+import dev.tasuki.values.yaml.YamlNode;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads {@code gate}: its approval request alone, or a mapping. */
+final class GateParser {
+  private final FileContext file;
+
+  GateParser(FileContext file) {
+    this.file = file;
+  }
+
+  Optional<Gate> gate(MappingReader step) {
+    Optional<YamlNode> node = step.find("gate");
+    if (node.isPresent() && node.get() instanceof YamlNode.Mapping) {
+      return MappingReader.of(node.get(), "the gate", file.problems).map(this::mapping);
+    }
+    return step.text("gate")
+        .map(ask -> new Gate(new Template(ask), List.of(), Optional.empty(), OnDenied.UNDO));
+  }
+
+  private Gate mapping(MappingReader reader) {
+    String ask = reader.requireText("ask").orElse("");
+    List<String> approvers = ValueParser.groups(file, reader, "approvers", "the approver");
+    Gate gate =
+        new Gate(
+            new Template(ask),
+            approvers,
+            reader.duration("expires"),
+            reader.word("on-denied", Keywords.ON_DENIED).orElse(OnDenied.UNDO));
+    reader.done();
+    return gate;
+  }
+}

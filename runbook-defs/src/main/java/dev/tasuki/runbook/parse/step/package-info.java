@@ -1,0 +1,5 @@
+/** The parsers of the kinds of steps; start at StepParser. */
+@NullMarked
+package dev.tasuki.runbook.parse.step;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,92 @@
+package dev.tasuki.runbook.search;
+
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The words of a runbook, in both languages.
+ *
+ * @param text in which key words are sought as they were typed; without the examples
+ * @param terms by their stems, or by what they mean
+ */
+record IndexedRunbook(CheckedRunbook runbook, String text, Map<String, Term> terms) {
+  private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
+
+  /** Where a word stands, in the order in which reasons name it. */
+  enum Section {
+    TITLE(3, "its name or title has %s"),
+    SYMPTOMS(2, "one of its symptoms has %s"),
+    TRIGGERS(1.5, "its trigger has %s"),
+    SUMMARY(1, "its summary or category has %s"),
+    EXAMPLES(1, "its symptoms are often described with %s");
+
+    private final double weight;
+    private final String reason;
+
+    Section(double weight, String reason) {
+      this.weight = weight;
+      this.reason = reason;
+    }
+
+    String reason(List<String> words) {
+      return reason.formatted(String.join(", ", words));
+    }
+  }
+
+  /**
+   * How much a runbook is about a word.
+   *
+   * @param section the first that has it
+   * @param count the weights of all texts that have it; each symptom and example is one
+   */
+  record Term(Section section, double count) {}
+
+  static IndexedRunbook of(CheckedRunbook runbook) {
+    RunbookDefinition written = runbook.definition();
+    RunbookDefinition japanese = runbook.definition("ja");
+    String title = String.join("\n", written.id(), written.title(), japanese.title());
+    String summary =
+        String.join(
+            "\n", written.category(), written.summary().orElse(""), japanese.summary().orElse(""));
+    String triggers =
+        written.triggers().stream()
+            .map(trigger -> trigger.when().text())
+            .collect(Collectors.joining("\n"));
+    String quoted =
+        QUOTED.matcher(triggers).results().map(MatchResult::group).collect(Collectors.joining(" "));
+    List<String> symptoms =
+        Stream.concat(written.symptoms().stream(), japanese.symptoms().stream())
+            .distinct()
+            .toList();
+    Map<String, Term> terms = new HashMap<>();
+    add(terms, Section.TITLE, SearchText.terms(title).keySet());
+    symptoms.forEach(one -> add(terms, Section.SYMPTOMS, SearchText.terms(one).keySet()));
+    add(terms, Section.TRIGGERS, SearchText.words(quoted).keySet());
+    add(terms, Section.SUMMARY, SearchText.terms(summary).keySet());
+    Examples.termsOf(written.id()).forEach(one -> add(terms, Section.EXAMPLES, one));
+    String text = String.join("\n", title, summary, String.join("\n", symptoms), triggers);
+    return new IndexedRunbook(runbook, SearchText.of(text), terms);
+  }
+
+  private static void add(Map<String, Term> terms, Section section, Collection<String> stems) {
+    for (String stem : stems) {
+      terms.merge(
+          stem,
+          new Term(section, section.weight),
+          (was, more) -> new Term(was.section(), was.count() + more.count()));
+    }
+  }
+
+  /** The counts of all of its words. */
+  double length() {
+    return terms.values().stream().mapToDouble(Term::count).sum();
+  }
+}

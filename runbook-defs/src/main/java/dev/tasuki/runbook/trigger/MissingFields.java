@@ -1,0 +1,52 @@
+package dev.tasuki.runbook.trigger;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Says which label or annotation an alert would have to have. */
+final class MissingFields {
+  private static final Pattern FIELD =
+      Pattern.compile("\\balert\\.(label|annotation)s(?:\\.(\\w+)|\\[[\"']([^\"']+)[\"']])");
+
+  private MissingFields() {}
+
+  /**
+   * The failure of a template on an alert, in the words of who writes alerts.
+   *
+   * @param what is made of the template, such as {@code the target}
+   */
+  static RunbookException explain(
+      String what, String template, SortedMap<String, Object> alert, RunbookException failure) {
+    String missing =
+        FIELD
+            .matcher(template)
+            .results()
+            .filter(field -> !has(alert, field))
+            .map(field -> field.group(1) + " \"" + name(field) + "\"")
+            .collect(Collectors.toCollection(TreeSet::new))
+            .stream()
+            .collect(Collectors.joining(" and no "));
+    return missing.isEmpty()
+        ? failure
+        : new RunbookException(
+            RunbookError.EXPRESSION_INVALID,
+            "the alert has no %s, of which the trigger makes %s; add it to the alert, or change the trigger"
+                .formatted(missing, what),
+            failure);
+  }
+
+  private static boolean has(SortedMap<String, Object> alert, MatchResult field) {
+    return alert.get(field.group(1) + "s") instanceof Map<?, ?> fields
+        && fields.containsKey(name(field));
+  }
+
+  private static String name(MatchResult field) {
+    return field.group(2) == null ? field.group(3) : field.group(2);
+  }
+}

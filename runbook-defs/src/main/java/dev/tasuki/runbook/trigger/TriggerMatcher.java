@@ -1,0 +1,189 @@
+package dev.tasuki.runbook.trigger;
+
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.definition.Trigger;
+import dev.tasuki.runbook.definition.TriggerStart;
+import dev.tasuki.runbook.expression.Bindings;
+import dev.tasuki.runbook.expression.Expressions;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Finds what a runbook wants to run for an alert. */
+public final class TriggerMatcher {
+  /** Source of a trigger → other sources whose alerts come in its form, or by way of it. */
+  private static final Map<String, List<String>> ALSO =
+      Map.of(
+          "alertmanager",
+          List.of("grafana"),
+          "sns",
+          List.of("cloudwatch"),
+          "eventbridge",
+          List.of("cloudwatch", "guardduty", "health"));
+
+  private TriggerMatcher() {}
+
+  /** Whether a trigger is asked about the alerts of a source. */
+  public static boolean hears(Trigger trigger, String source) {
+    return trigger.source().equals(source)
+        || trigger.source().equals(Trigger.ANY_SOURCE)
+        || ALSO.getOrDefault(trigger.source(), List.of()).contains(source);
+  }
+
+  /**
+   * What one trigger starts; empty if its {@code when} is false.
+   *
+   * @throws RunbookException also where {@code when} asks for what the alert does not have
+   */
+  public static Optional<Match> ask(
+      RunbookDefinition runbook, Trigger trigger, SortedMap<String, Object> alert) {
+    Bindings bindings = Bindings.of(Map.of("alert", alert));
+    return Expressions.test(trigger.when(), bindings)
+        ? Optional.of(match(runbook, trigger, alert, bindings))
+        : Optional.empty();
+  }
+
+  /**
+   * One run that a trigger asks for.
+   *
+   * @param targetName of the cluster or account; {@code none} for a runbook without a target
+   * @param parameters as JSON values, not checked yet; what the alert does not say is left out
+   * @param start the most that the trigger starts
+   */
+  public record Match(String targetName, SortedMap<String, Object> parameters, TriggerStart start) {
+    public Match {
+      parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+    }
+  }
+
+  /**
+   * What the triggers of a runbook make of an alert.
+   *
+   * @param matches in the order of the triggers
+   * @param failures why a trigger that fits starts nothing: what the alert lacks, in one sentence
+   */
+  public record Found(List<Match> matches, List<String> failures) {
+    public Found {
+      matches = List.copyOf(matches);
+      failures = List.copyOf(failures);
+    }
+  }
+
+  /**
+   * Asks each trigger of this source by itself. One whose {@code when} asks for what the alert does
+   * not have does not fit; one that fits, but whose target or required parameter is made of what
+   * the alert does not have, is a failure.
+   */
+  public static Found match(
+      RunbookDefinition runbook, String source, SortedMap<String, Object> alert) {
+    return match(runbook, source, alert, false);
+  }
+
+  /**
+   * As {@link #match(RunbookDefinition, String, SortedMap)}.
+   *
+   * @param otherwise asks the triggers that take what starts nothing else, instead of the others
+   */
+  public static Found match(
+      RunbookDefinition runbook,
+      String source,
+      SortedMap<String, Object> alert,
+      boolean otherwise) {
+    Bindings bindings = Bindings.of(Map.of("alert", alert));
+    List<Match> matches = new ArrayList<>();
+    List<String> failures = new ArrayList<>();
+    for (Trigger trigger : runbook.triggers()) {
+      if (!hears(trigger, source) || trigger.otherwise() != otherwise) {
+        continue;
+      }
+      try {
+        if (holds(trigger, bindings)) {
+          matches.add(match(runbook, trigger, alert, bindings));
+        }
+      } catch (RunbookException e) {
+        failures.add(String.valueOf(e.getMessage()));
+      }
+    }
+    return new Found(matches, failures);
+  }
+
+  /**
+   * What a schedule starts; empty where its {@code when} is false.
+   *
+   * @throws RunbookException where it reads an alert: there is none
+   */
+  public static Optional<Match> scheduled(RunbookDefinition runbook, Trigger trigger) {
+    Bindings bindings = Bindings.of(Map.of("alert", Map.of()));
+    return Expressions.test(trigger.when(), bindings)
+        ? Optional.of(match(runbook, trigger, new TreeMap<>(), bindings))
+        : Optional.empty();
+  }
+
+  private static boolean holds(Trigger trigger, Bindings bindings) {
+    try {
+      return Expressions.test(trigger.when(), bindings);
+    } catch (RunbookException e) {
+      if (Expressions.lacksKey(e)) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  private static Match match(
+      RunbookDefinition runbook,
+      Trigger trigger,
+      SortedMap<String, Object> alert,
+      Bindings bindings) {
+    String target = Target.none().name();
+    if (trigger.target().isPresent()) {
+      Template template = trigger.target().get();
+      try {
+        target = Expressions.text(template, bindings);
+      } catch (RunbookException e) {
+        throw MissingFields.explain("the target", template.text(), alert, e);
+      }
+    }
+    return new Match(target, parameters(runbook, trigger, alert, bindings), trigger.start());
+  }
+
+  private static SortedMap<String, Object> parameters(
+      RunbookDefinition runbook,
+      Trigger trigger,
+      SortedMap<String, Object> alert,
+      Bindings bindings) {
+    SortedMap<String, Object> rendered = new TreeMap<>();
+    trigger
+        .with()
+        .forEach(
+            (name, value) -> {
+              try {
+                if (Expressions.renderTree(new TreeMap<>(Map.of(name, value)), bindings)
+                    instanceof Map<?, ?> map) {
+                  map.forEach((key, given) -> rendered.put(key.toString(), given));
+                }
+              } catch (RunbookException e) {
+                // Without it an optional parameter has its default.
+                if (required(runbook, name)) {
+                  throw MissingFields.explain(
+                      "the parameter \"" + name + "\"", value.toString(), alert, e);
+                }
+              }
+            });
+    return rendered;
+  }
+
+  private static boolean required(RunbookDefinition runbook, String name) {
+    return runbook.parameters().stream()
+        .filter(parameter -> parameter.name().equals(name))
+        .allMatch(Parameter::required);
+  }
+}

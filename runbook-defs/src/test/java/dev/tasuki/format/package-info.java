@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.format;
-
-import org.jspecify.annotations.NullMarked;

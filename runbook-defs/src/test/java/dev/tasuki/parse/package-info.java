@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.parse;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** What users fill in for held steps. */
+@NullMarked
+package dev.tasuki.runbook.input;
+
+import org.jspecify.annotations.NullMarked;

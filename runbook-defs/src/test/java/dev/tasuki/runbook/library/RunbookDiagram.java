@@ -1,0 +1,175 @@
+package dev.tasuki.runbook.library;
+
+import dev.tasuki.runbook.plan.PlannedStep;
+import dev.tasuki.runbook.plan.PlannedStep.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The way of a runbook in Mermaid: choices, approval requests, changes, waits and ends. Reads are
+ * left out.
+ */
+final class RunbookDiagram {
+  private final StringBuilder text = new StringBuilder("flowchart TD\n");
+  private final PageLanguage language;
+  private int nodes;
+
+  /** An arrow that has no end yet. */
+  private record Arrow(String from, String label) {}
+
+  private RunbookDiagram(PageLanguage language) {
+    this.language = language;
+  }
+
+  static String of(List<PlannedStep> steps, PageLanguage language) {
+    RunbookDiagram diagram = new RunbookDiagram(language);
+    List<Arrow> open =
+        diagram.draw(
+            steps, diagram.node("([%s])", language.say("Read the state", "状態を確認"), List.of()));
+    if (!open.isEmpty()) {
+      diagram.node("([%s])", language.say("done", "完了"), open);
+    }
+    return diagram.text.toString();
+  }
+
+  /** Each step of the outermost level, followed by those inside it. */
+  static List<List<PlannedStep>> trees(List<PlannedStep> steps) {
+    List<List<PlannedStep>> trees = new ArrayList<>();
+    for (PlannedStep step : steps) {
+      if (step.depth() <= steps.getFirst().depth()) {
+        trees.add(new ArrayList<>());
+      }
+      trees.getLast().add(step);
+    }
+    return trees;
+  }
+
+  static List<PlannedStep> inside(List<PlannedStep> tree) {
+    return tree.subList(1, tree.size());
+  }
+
+  private List<Arrow> draw(List<PlannedStep> steps, List<Arrow> from) {
+    List<Arrow> open = from;
+    for (List<PlannedStep> tree : trees(steps)) {
+      PlannedStep step = tree.getFirst();
+      if (step.kind() != Kind.UNDO && tree.stream().anyMatch(RunbookDiagram::drawn)) {
+        List<Arrow> after = tree(tree, open);
+        if (step.when().isEmpty()) {
+          open = after;
+        } else if (!after.isEmpty()) {
+          // The way through the step meets the way around it.
+          open = node("((%s))", " ", Stream.concat(after.stream(), open.stream()).toList());
+        }
+      }
+    }
+    return open;
+  }
+
+  private static boolean drawn(PlannedStep step) {
+    return step.gate().isPresent()
+        || RunbookPage.changes(step)
+        || List.of(Kind.ASK, Kind.FINISH, Kind.RUN).contains(step.kind())
+        || (step.kind() == Kind.ACTION && step.words().size() > 2);
+  }
+
+  private List<Arrow> tree(List<PlannedStep> tree, List<Arrow> from) {
+    PlannedStep step = tree.getFirst();
+    String name = RunbookPage.name(step);
+    List<Arrow> open = step.when().map(when -> labelled(from, condition(when))).orElse(from);
+    if (step.gate().isPresent()) {
+      open = labelled(node("{{%s}}", step.gate().get(), open), language.say("approved", "承認"));
+    }
+    return switch (step.kind()) {
+      case ACTION, RUN ->
+          draw(inside(tree), node(RunbookPage.changes(step) ? "[%s]" : "(%s)", name, open));
+      case ASK -> node("{{%s}}", step.title().isEmpty() ? step.words().get(1) : name, open);
+      case FINISH -> {
+        node("([%s])", step.words().get(0) + ": " + step.words().get(1), open);
+        yield List.of();
+      }
+      case CHOOSE ->
+          choice(
+              tree,
+              node(
+                  "{%s}",
+                  step.title().isEmpty() ? language.say("Which case?", "どの場合か") : name, open));
+      case LOOP ->
+          draw(
+              inside(tree),
+              labelled(open, language.say("each %s", "%s ごと").formatted(step.words().getFirst())));
+      case FINALLY ->
+          draw(inside(tree), labelled(open, language.say("also after a failure", "失敗した場合も実行")));
+      default -> draw(inside(tree), open);
+    };
+  }
+
+  /** As it is written, without what only says where a value comes from. */
+  private String condition(String when) {
+    return language.say("if ", "条件: ")
+        + when.strip()
+            .replace("run.mode == \"diagnose\"", language.say("diagnosing", "診断モード"))
+            .replaceAll("\\b(steps|vars|params)\\.", "")
+            .replace("&&", "and")
+            .replace("||", "or")
+            .replaceAll("!(?!=)", "not ");
+  }
+
+  private List<Arrow> choice(List<PlannedStep> tree, List<Arrow> fork) {
+    List<Arrow> open = new ArrayList<>();
+    List<PlannedStep> otherwise = List.of();
+    List<PlannedStep> lastly = List.of();
+    for (List<PlannedStep> branch : trees(inside(tree))) {
+      switch (branch.getFirst().kind()) {
+        case CASE ->
+            open.addAll(
+                draw(
+                    inside(branch),
+                    labelled(fork, condition(branch.getFirst().words().getFirst()))));
+        case OTHERWISE -> otherwise = inside(branch);
+        default -> lastly = branch;
+      }
+    }
+    open.addAll(draw(otherwise, labelled(fork, language.say("otherwise", "それ以外"))));
+    return draw(lastly, open);
+  }
+
+  private static List<Arrow> labelled(List<Arrow> arrows, String label) {
+    return arrows.stream()
+        .map(
+            one ->
+                new Arrow(
+                    one.from(),
+                    one.label().isEmpty() || one.label().endsWith(label)
+                        ? label
+                        : one.label() + ", " + label))
+        .toList();
+  }
+
+  private List<Arrow> node(String shape, String words, List<Arrow> from) {
+    String id = "n" + nodes++;
+    text.append("  ").append(id).append(shape.replace("%s", quoted(words, 90))).append('\n');
+    for (Arrow arrow : from) {
+      String label = arrow.label().isEmpty() ? "" : "|" + quoted(arrow.label(), 130) + "|";
+      text.append("  %s -->%s %s\n".formatted(arrow.from(), label, id));
+    }
+    return List.of(new Arrow(id, ""));
+  }
+
+  private String quoted(String words, int longest) {
+    String line =
+        words
+            .replaceAll("\\s+", " ")
+            .replaceFirst("^(?=.{%1$d})(.{40,%1$d}) .{15,}$".formatted(longest), "$1 …");
+    if (language == PageLanguage.JAPANESE) {
+      // Japanese has few spaces to cut at, so the label ends with a sentence.
+      line = line.replaceFirst("^(?=.{60})(.{10,}?[。？]).{15,}$", "$1 …");
+    }
+    return '"'
+        + line.replaceAll("[\"`]", "'")
+            .replace("<", "#lt;")
+            .replace(">", "#gt;")
+            .replace("|", "#124;")
+        + '"';
+  }
+}

@@ -1,0 +1,5 @@
+/** Tests of what steps see of each other. */
+@NullMarked
+package dev.tasuki.runbook.outline;
+
+import org.jspecify.annotations.NullMarked;

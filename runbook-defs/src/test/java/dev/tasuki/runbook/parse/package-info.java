@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.runbook.parse;
+
+import org.jspecify.annotations.NullMarked;

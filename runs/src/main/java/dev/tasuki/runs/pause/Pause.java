@@ -1,0 +1,50 @@
+package dev.tasuki.runs.pause;
+
+import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Something that is paused now.
+ *
+ * @param name as {@link dev.tasuki.runs.signed.SwitchRecord#name}
+ * @param by who paused it; {@code tasuki} where the record of switches was lost
+ * @param resumedBy who has resumed it so far; not yet enough
+ */
+public record Pause(
+    SwitchScope scope,
+    String name,
+    String by,
+    String reason,
+    Instant since,
+    List<String> resumedBy) {
+  public Pause {
+    resumedBy = List.copyOf(resumedBy);
+  }
+
+  /** What is paused, by whom, when and why, in one line. */
+  public Text inWords() {
+    Text paused =
+        switch (scope) {
+          case RUN -> Text.of("run", name, by, since);
+          case TARGET -> Text.of("target", name, by, since);
+          case EVERYTHING -> Text.of("all", by, since);
+        };
+    Text why = by.equals("tasuki") ? Text.unkeyed(reason) : Text.literal(reason);
+    return reason.isBlank() ? paused : Text.join(": ", paused, why);
+  }
+
+  /** The same, with the command that resumes it. */
+  public Text withWayOn() {
+    return Text.of("go-on", inWords(), resume());
+  }
+
+  public String resume() {
+    return switch (scope) {
+      case RUN -> "tasuki resume " + name;
+      case TARGET -> "tasuki resume --target " + name;
+      case EVERYTHING -> "tasuki resume --all";
+    };
+  }
+}

@@ -1,0 +1,44 @@
+package dev.tasuki.runs.pause;
+
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.signed.SwitchScope;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The last words about one thing that can be paused.
+ *
+ * @param pause that opened it; absent only of everything, where the record before was lost
+ * @param resumes of different users, since then
+ */
+public record PauseEntry(
+    SwitchScope scope,
+    String name,
+    Optional<Signed<SwitchRecord>> pause,
+    List<Signed<SwitchRecord>> resumes) {
+  public PauseEntry {
+    resumes = List.copyOf(resumes);
+  }
+
+  static PauseEntry paused(Signed<SwitchRecord> pause) {
+    SwitchRecord body = pause.body();
+    return new PauseEntry(body.scope(), body.name(), Optional.of(pause), List.of());
+  }
+
+  PauseEntry resumed(Signed<SwitchRecord> resume) {
+    List<Signed<SwitchRecord>> more = new ArrayList<>(resumes);
+    more.add(resume);
+    return new PauseEntry(scope, name, pause, more);
+  }
+
+  /** Whether it is still paused. */
+  boolean open() {
+    return resumes.size() < scope.resumers();
+  }
+
+  List<String> resumers() {
+    return resumes.stream().map(resume -> resume.body().person().name()).toList();
+  }
+}

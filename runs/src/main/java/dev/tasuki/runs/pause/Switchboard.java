@@ -1,0 +1,285 @@
+package dev.tasuki.runs.pause;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.signed.FreezeRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.signed.SwitchScope;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Everything that is paused, and what was resumed last.
+ *
+ * @param revision rises with every order that counts
+ * @param begun when this record began
+ * @param lines by the time of their last pause; of those that are resumed the last {@value
+ *     #RESUMED}, so that whoever saw them paused can verify who resumed them
+ * @param freezes that were declared and not lifted
+ * @param lifts the last order that lifted a freeze, for the last {@value #FREEZES} names
+ */
+public record Switchboard(
+    int revision,
+    Instant begun,
+    List<PauseEntry> lines,
+    List<Signed<FreezeRecord>> freezes,
+    List<Signed<FreezeRecord>> lifts) {
+  /** The name of what nobody signed: the record before this one was lost. */
+  public static final String LOST_BY = "tasuki";
+
+  /** Why everything is paused then. */
+  public static final String LOST =
+      "Temporal lost the record of pauses and freezes, and it could not be rebuilt completely, so"
+          + " nothing is changed until two members have resumed everything";
+
+  private static final int RESUMED = 50;
+  private static final int PAUSED = 500;
+  private static final int FREEZES = 100;
+
+  public Switchboard {
+    lines = List.copyOf(lines);
+    freezes = List.copyOf(freezes);
+    lifts = List.copyOf(lifts);
+  }
+
+  /** Nothing has ever been paused. */
+  public static Switchboard empty(Instant now) {
+    return new Switchboard(0, now, List.of(), List.of(), List.of());
+  }
+
+  /**
+   * The record before this one was lost: everything is paused. Its revisions begin behind any that
+   * the lost one can have had, which had fewer orders than minutes.
+   */
+  public static Switchboard afterLoss(Instant now) {
+    return new Switchboard(
+        Math.toIntExact(now.getEpochSecond() / 60),
+        now,
+        List.of(new PauseEntry(SwitchScope.EVERYTHING, "", Optional.empty(), List.of())),
+        List.of(),
+        List.of());
+  }
+
+  /**
+   * This board in the place of one that was lost or went back in time.
+   *
+   * @param beyond the highest revision that is known to have been in force
+   * @param incomplete whether pauses or freezes may be missing; then everything is paused
+   */
+  public Switchboard recovered(int beyond, boolean incomplete, Instant now) {
+    Switchboard lost = afterLoss(now);
+    int next = Math.max(lost.revision, Math.max(revision, beyond) + 1);
+    if (!incomplete) {
+      return new Switchboard(next, begun, lines, freezes, lifts);
+    }
+    List<PauseEntry> all = new ArrayList<>(lines);
+    all.removeIf(line -> line.scope() == SwitchScope.EVERYTHING);
+    all.addAll(lost.lines);
+    return new Switchboard(next, now, all, freezes, lifts);
+  }
+
+  /** Whether everything is paused since the record before this one was lost. */
+  public boolean lost() {
+    return lines.stream().anyMatch(line -> line.open() && line.pause().isEmpty());
+  }
+
+  /** What is paused, in the order of {@link #lines}. */
+  public List<Pause> paused() {
+    return lines.stream().filter(PauseEntry::open).map(this::shown).toList();
+  }
+
+  /** What is known of one thing. */
+  public Optional<PauseEntry> line(SwitchScope scope, String name) {
+    return lines.stream()
+        .filter(line -> line.scope() == scope && line.name().equals(name))
+        .findFirst();
+  }
+
+  /** The same thing, if it is paused. */
+  public Optional<Pause> pause(SwitchScope scope, String name) {
+    return line(scope, name).filter(PauseEntry::open).map(this::shown);
+  }
+
+  private Pause shown(PauseEntry line) {
+    return line.pause()
+        .map(Signed::body)
+        .map(
+            pause ->
+                new Pause(
+                    line.scope(),
+                    line.name(),
+                    pause.person().name(),
+                    pause.reason(),
+                    pause.at(),
+                    line.resumers()))
+        .orElseGet(
+            () -> new Pause(line.scope(), line.name(), LOST_BY, LOST, begun, line.resumers()));
+  }
+
+  /**
+   * Whether an order counts. A refusal says nothing about pauses of runs, since the board does not
+   * know who may view them.
+   *
+   * @throws RunbookException saying what is wrong with it
+   */
+  public void check(SwitchRecord order) {
+    Optional<PauseEntry> known = line(order.scope(), order.name());
+    Optional<PauseEntry> open = known.filter(PauseEntry::open);
+    known
+        .flatMap(Switchboard::last)
+        .filter(last -> !order.at().isAfter(last.at()))
+        .ifPresent(
+            last -> {
+              throw new RunbookException(
+                  RunbookError.SWITCH_REFUSED,
+                  "this order is of %s, and the last one that counted of %s; look again, and order anew"
+                      .formatted(order.at(), last.at()));
+            });
+    if (order.paused()) {
+      checkPause(order, open);
+    } else {
+      checkResume(order, open);
+    }
+  }
+
+  private static Optional<SwitchRecord> last(PauseEntry line) {
+    return line.resumes().isEmpty()
+        ? line.pause().map(Signed::body)
+        : Optional.of(line.resumes().getLast().body());
+  }
+
+  private void checkPause(SwitchRecord order, Optional<PauseEntry> open) {
+    if (order.reason().isBlank()) {
+      throw new RunbookException(
+          RunbookError.REASON_MISSING, "to pause needs a reason; say why in one sentence");
+    }
+    if (open.filter(line -> line.resumes().isEmpty()).isPresent()) {
+      throw new RunbookException(
+          RunbookError.SWITCH_REFUSED,
+          order.scope() == SwitchScope.RUN
+              ? "the run is paused already; tasuki freezes says by whom and why"
+              : shown(open.get()).inWords() + ". Nothing was changed.");
+    }
+    if (paused().size() >= PAUSED) {
+      throw new RunbookException(
+          RunbookError.SWITCH_REFUSED,
+          "%d things are paused already, which is the most; pause everything instead"
+              .formatted(PAUSED));
+    }
+  }
+
+  private void checkResume(SwitchRecord order, Optional<PauseEntry> open) {
+    if (open.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.SWITCH_REFUSED,
+          "%s is not paused; tasuki freezes lists what is"
+              .formatted(
+                  order.scope() == SwitchScope.EVERYTHING
+                      ? "everything"
+                      : order.scope().word() + " \"" + order.name() + "\""));
+    }
+    if (open.get().resumers().contains(order.person().name())) {
+      throw new RunbookException(
+          RunbookError.ALREADY_DECIDED,
+          "\"%s\" has resumed everything; a second, other person confirms it"
+              .formatted(order.person().name()));
+    }
+  }
+
+  /** The board after an order that {@link #check} let pass. */
+  public Switchboard with(Signed<SwitchRecord> order) {
+    SwitchRecord body = order.body();
+    Optional<PauseEntry> before = line(body.scope(), body.name());
+    PauseEntry after =
+        before
+            .filter(_ -> !body.paused())
+            .map(line -> line.resumed(order))
+            .orElseGet(() -> PauseEntry.paused(order));
+    List<PauseEntry> next = new ArrayList<>(lines);
+    before.ifPresent(next::remove);
+    next.add(after);
+    List<PauseEntry> resumed = next.stream().filter(line -> !line.open()).toList();
+    resumed.stream().limit(Math.max(0, resumed.size() - RESUMED)).forEach(next::remove);
+    return new Switchboard(revision + 1, begun, next, freezes, lifts);
+  }
+
+  /**
+   * Whether an order about a freeze counts.
+   *
+   * @throws RunbookException saying what is wrong with it
+   */
+  public void check(FreezeRecord order, Instant now) {
+    Optional<FreezeRecord> known = freeze(order.name()).map(Signed::body);
+    if (!order.declared()) {
+      FreezeRecord declared =
+          known.orElseThrow(
+              () ->
+                  new RunbookException(
+                      RunbookError.SWITCH_REFUSED,
+                      "no freeze \"%s\" was declared; declared: %s"
+                          .formatted(order.name(), names())));
+      if (!order.at().isAfter(declared.at())) {
+        throw new RunbookException(
+            RunbookError.SWITCH_REFUSED, "this order is older than the freeze; order anew");
+      }
+      return;
+    }
+    if (order.reason().isBlank()) {
+      throw new RunbookException(
+          RunbookError.REASON_MISSING, "a freeze needs a reason; say why in one sentence");
+    }
+    if (order.until().filter(until -> !until.isAfter(now)).isPresent()) {
+      throw new RunbookException(
+          RunbookError.SWITCH_REFUSED,
+          "it would end at %s, which is past".formatted(order.until().get()));
+    }
+    if (known.filter(freeze -> on(freeze, now)).isPresent()) {
+      throw new RunbookException(
+          RunbookError.SWITCH_REFUSED,
+          "a freeze \"%s\" is declared already, by %s; lift it first, or name another"
+              .formatted(order.name(), known.get().person().name()));
+    }
+    if (freezes.size() >= FREEZES) {
+      throw new RunbookException(
+          RunbookError.SWITCH_REFUSED, FREEZES + " freezes are declared, which is the most");
+    }
+  }
+
+  private String names() {
+    return freezes.isEmpty()
+        ? "none"
+        : String.join(", ", freezes.stream().map(freeze -> freeze.body().name()).toList());
+  }
+
+  /** The declared freeze of this name. */
+  public Optional<Signed<FreezeRecord>> freeze(String name) {
+    return freezes.stream().filter(freeze -> freeze.body().name().equals(name)).findFirst();
+  }
+
+  static boolean on(FreezeRecord freeze, Instant now) {
+    return freeze.until().filter(until -> !until.isAfter(now)).isEmpty();
+  }
+
+  /** The board after an order that {@link #check(FreezeRecord, Instant)} let pass. */
+  public Switchboard withFreeze(Signed<FreezeRecord> order, Instant now) {
+    List<Signed<FreezeRecord>> next = new ArrayList<>(freezes);
+    next.removeIf(
+        freeze -> freeze.body().name().equals(order.body().name()) || !on(freeze.body(), now));
+    List<Signed<FreezeRecord>> lifted = new ArrayList<>(lifts);
+    if (order.body().declared()) {
+      next.add(order);
+    } else {
+      lifted.removeIf(lift -> lift.body().name().equals(order.body().name()));
+      lifted.add(order);
+    }
+    return new Switchboard(
+        revision + 1,
+        begun,
+        lines,
+        next,
+        lifted.subList(Math.max(0, lifted.size() - FREEZES), lifted.size()));
+  }
+}

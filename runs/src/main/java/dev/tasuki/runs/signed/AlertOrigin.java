@@ -1,0 +1,35 @@
+package dev.tasuki.runs.signed;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import java.time.Instant;
+
+/**
+ * The alert that a run answers to.
+ *
+ * @param integration configured name of where it came in
+ * @param identity the source's own fingerprint
+ * @param name such as {@code KubeNodeNotReady}; at most 200 characters
+ * @param summary for users, bounded to 500 characters, never evaluated
+ * @param link back to the source; empty if it gave none
+ * @param since when this episode began
+ * @param proposed whether the run only diagnoses, and offers users to carry the runbook out
+ */
+public record AlertOrigin(
+    String integration,
+    String identity,
+    String name,
+    String summary,
+    String link,
+    Instant since,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean proposed) {
+  /** Of a run that proposes nothing. */
+  public AlertOrigin(
+      String integration,
+      String identity,
+      String name,
+      String summary,
+      String link,
+      Instant since) {
+    this(integration, identity, name, summary, link, since, false);
+  }
+}

@@ -1,0 +1,49 @@
+package dev.tasuki.runs.signed;
+
+import java.util.Optional;
+
+/**
+ * What a run belongs to. The runs that it starts belong to the same.
+ *
+ * @param incident its id, such as {@code INC-2026-0142}; empty for none
+ * @param drill whether it is practice
+ * @param restrictedTo the only group, with {@code @}, that may know of the run
+ * @param severity of the incident when the run was started; absent where the id is only a label.
+ *     Where it is present, the run tells the incident how it goes
+ * @param triage present for a diagnosis that the triage has started
+ */
+public record Occasion(
+    String incident,
+    boolean drill,
+    Optional<String> restrictedTo,
+    Optional<String> severity,
+    Optional<Triage> triage) {
+  private static final int LONGEST = 100;
+
+  public Occasion {
+    if (incident.length() > LONGEST) {
+      throw new IllegalArgumentException("the id of an incident has at most 100 characters");
+    }
+  }
+
+  public Occasion(
+      String incident, boolean drill, Optional<String> restrictedTo, Optional<String> severity) {
+    this(incident, drill, restrictedTo, severity, Optional.empty());
+  }
+
+  /** One that is only a label. */
+  public Occasion(String incident, boolean drill) {
+    this(incident, drill, Optional.empty(), Optional.empty());
+  }
+
+  public Occasion startedBy(Triage by) {
+    return new Occasion(incident, drill, restrictedTo, severity, Optional.of(by));
+  }
+
+  /** Empty where a run belongs to nothing. */
+  public static Optional<Occasion> of(String incident, boolean drill) {
+    return incident.isEmpty() && !drill
+        ? Optional.empty()
+        : Optional.of(new Occasion(incident, drill));
+  }
+}

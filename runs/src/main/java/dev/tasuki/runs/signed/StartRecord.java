@@ -1,0 +1,83 @@
+package dev.tasuki.runs.signed;
+
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A start, as it was asked for and allowed.
+ *
+ * @param workflowId such as {@code node-replace:prod-a:7f3ak29q5d}
+ * @param definitionDigest of the pinned definition
+ * @param parameters checked and complete: defaults filled in, absent optionals left out; JSON
+ *     values
+ * @param reason why, for users; empty where none was given
+ * @param bundle the reviewed bundle that was in force, as {@code COMMIT@DIGEST by SIGNER}; absent
+ *     where the runbooks came from folders
+ * @param occasion absent for a run that belongs to nothing
+ */
+@SignedAs("StartRecord")
+public record StartRecord(
+    String workflowId,
+    String definitionDigest,
+    SortedMap<String, Object> parameters,
+    Target target,
+    Person requester,
+    Mode mode,
+    String reason,
+    Optional<AlertOrigin> alert,
+    Instant at,
+    Optional<String> bundle,
+    Optional<Occasion> occasion) {
+  public StartRecord {
+    parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+  }
+
+  /** Whether it is a diagnosis that no person waits for: of a triage, an alert or a schedule. */
+  public boolean diagnosesUnattended() {
+    return diagnosesUnattended(mode, requester, occasion.flatMap(Occasion::triage));
+  }
+
+  /** The same for what a view shows of a start. */
+  public static boolean diagnosesUnattended(Mode mode, Person requester, Optional<Triage> triage) {
+    return mode == Mode.DIAGNOSE
+        && (triage.isPresent()
+            || Stream.of("alert:", "schedule:", "readiness:")
+                .anyMatch(requester.name()::startsWith));
+  }
+
+  /** Values of this run, without those that hold only for a quick diagnosis. */
+  public SortedMap<String, Object> forExecution(SortedMap<String, Object> values) {
+    return occasion.flatMap(Occasion::triage).map(it -> it.forExecution(values)).orElse(values);
+  }
+
+  /** A start where no bundle is in force. */
+  public StartRecord(
+      String workflowId,
+      String definitionDigest,
+      SortedMap<String, Object> parameters,
+      Target target,
+      Person requester,
+      Mode mode,
+      String reason,
+      Optional<AlertOrigin> alert,
+      Instant at) {
+    this(
+        workflowId,
+        definitionDigest,
+        parameters,
+        target,
+        requester,
+        mode,
+        reason,
+        alert,
+        at,
+        Optional.empty(),
+        Optional.empty());
+  }
+}

@@ -1,0 +1,33 @@
+package dev.tasuki.runs.signed;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+
+/** What a person may order for a held step. */
+public enum WayOn {
+  /** Again; with {@link CommandRecord#fields} with other inputs. */
+  RETRY,
+  SKIP,
+  /** It happened, where nobody knew; else a person has done it by hand. */
+  DONE,
+  /** What was done is undone, last first; then the run ends as failed. */
+  UNDO,
+  /**
+   * Ends the run; with {@link CommandRecord#undo} after unwinding, else leaving everything as it
+   * is.
+   */
+  ABORT,
+  /** The step is done in spite of a freeze; by whom the freeze names. */
+  PASS;
+
+  @JsonValue
+  public String word() {
+    return switch (this) {
+      case RETRY -> "retry";
+      case SKIP -> "skip";
+      case DONE -> "done";
+      case UNDO -> "undo";
+      case ABORT -> "abort";
+      case PASS -> "pass";
+    };
+  }
+}

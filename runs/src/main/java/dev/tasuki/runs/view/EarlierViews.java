@@ -1,0 +1,88 @@
+package dev.tasuki.runs.view;
+
+import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Gives keys to the texts of a view that an earlier release wrote in English only. This is the one
+ * place that reads the words of a run's texts, and they are the words of those releases. A text
+ * that has a key is returned as it is.
+ */
+final class EarlierViews {
+  /** The last command counts: the reason in front of it is whatever somebody typed. */
+  private static final Pattern RESUME =
+      Pattern.compile(
+          "(.*)\\. To go on: (tasuki resume (?:--all|--target \\S+|[^\\s-]\\S*?))(\\. .*)?",
+          Pattern.DOTALL);
+
+  private EarlierViews() {}
+
+  /** Sentences, each perhaps behind the path of a step. */
+  static Text wrong(Text wrong) {
+    return wrong.isUnkeyed()
+        ? Text.join(
+            " · ",
+            Arrays.stream(wrong.english().split(" · ", -1)).map(EarlierViews::behindPath).toList())
+        : wrong;
+  }
+
+  private static Text behindPath(String part) {
+    int end = part.indexOf(": ");
+    return end < 0 || (part.indexOf(' ') < end && Sentences.knows(part))
+        ? Text.unkeyed(part)
+        : Text.join(": ", part.substring(0, end), Text.unkeyed(part.substring(end + 2)));
+  }
+
+  static Text now(RunState state, Text now) {
+    return after(state.word() + ": ", now)
+        .map(
+            rest ->
+                state == RunState.PAUSED
+                    ? Text.of("paused.now", pause(rest))
+                    : Text.of("now.ended", state.word(), Text.unkeyed(rest)))
+        .map(keyed -> Text.beside(now.english(), keyed))
+        .orElse(now);
+  }
+
+  private static Text pause(String english) {
+    Matcher pause = RESUME.matcher(english);
+    if (!pause.matches()) {
+      return Text.unkeyed(english);
+    }
+    Text paused = Text.of("go-on", Text.unkeyed(pause.group(1)), pause.group(2));
+    return pause.group(3) == null ? paused : Text.of("what-done-undone", paused);
+  }
+
+  static Text note(Text note) {
+    return after("People could not be told in chat: ", note)
+        .map(ChatNotes::failed)
+        .or(
+            () ->
+                after("Slack is behind: it lacks the news since ", note)
+                    .map(
+                        rest ->
+                            Text.of(
+                                "slack.behind",
+                                Text.unkeyed(rest.replace(". Tasuki keeps trying.", "")))))
+        .map(keyed -> Text.beside(note.english(), keyed))
+        .orElse(note);
+  }
+
+  static Text undo(Text undo) {
+    return after("none: ", undo)
+        .map(why -> Text.of("none", why))
+        .or(() -> after("not needed: ", undo).map(why -> Text.of("not-needed", Text.unkeyed(why))))
+        .or(() -> after("none", undo).filter(String::isEmpty).map(_ -> Text.of("none.2")))
+        .orElse(undo);
+  }
+
+  private static Optional<String> after(String beginning, Text text) {
+    return text.isUnkeyed() && text.english().startsWith(beginning)
+        ? Optional.of(text.english().substring(beginning.length()))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,103 @@
+package dev.tasuki.runs.view;
+
+import dev.tasuki.runs.view.TextColumns.Cell;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.ShortText;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * What a run has beside its steps: what users answered, locks, evidence, outputs, and what it
+ * proposes to start.
+ */
+final class RunExtrasText {
+  private static final String INDENT = "  ";
+  private static final int SHOWN = 200;
+
+  private final RunText.Style style;
+  private final Messages messages;
+
+  RunExtrasText(RunText.Style style, Messages messages) {
+    this.style = style;
+    this.messages = messages;
+  }
+
+  /**
+   * The sections that have something to say.
+   *
+   * @param clock writes a time as the rest of the run's text does
+   */
+  List<String> lines(RunView view, Function<Instant, String> clock) {
+    List<String> lines = new ArrayList<>();
+    TextColumns answers = new TextColumns();
+    view.answers()
+        .forEach(
+            one ->
+                answers.row(
+                    Cell.of(clock.apply(one.at())),
+                    Cell.of(one.path()),
+                    Cell.of(
+                        messages.text("answered." + one.what(), TerminalText.line(one.person()))),
+                    Cell.of(said(one))));
+    section(lines, "answers", answers);
+    TextColumns locks = new TextColumns();
+    view.locks()
+        .forEach(lock -> locks.row(Cell.of(TerminalText.line(lock.key())), Cell.of(state(lock))));
+    section(lines, "locks", locks);
+    TextColumns evidence = new TextColumns();
+    view.evidence()
+        .forEach(
+            one ->
+                evidence.row(
+                    Cell.of(one.path()),
+                    Cell.of(TerminalText.line(one.title())),
+                    new Cell(one.digest(), TerminalColour.FAINT)));
+    section(lines, "evidence", evidence);
+    TextColumns outputs = new TextColumns();
+    view.outputs().forEach((name, value) -> outputs.row(Cell.of(name), Cell.of(shown(value))));
+    section(lines, "outputs", outputs);
+    TextColumns proposals = new TextColumns();
+    view.proposals()
+        .forEach(
+            one ->
+                proposals.row(Cell.of(one.runbook()), Cell.of(TerminalText.line(one.command()))));
+    section(lines, "proposals", proposals);
+    return lines;
+  }
+
+  private static String said(RunView.Answered answer) {
+    return answer.fields().isEmpty()
+        ? TerminalText.line(answer.reason())
+        : answer.fields().entrySet().stream()
+            .map(field -> TerminalText.line(field.getKey()) + "=" + shown(field.getValue()))
+            .collect(Collectors.joining(", "));
+  }
+
+  private String state(RunView.Lock lock) {
+    String holder = lock.holder().map(TerminalText::line).orElse("");
+    if (lock.held()) {
+      return holder.isEmpty() ? messages.text("lock.held") : messages.text("lock.shared", holder);
+    }
+    return holder.isEmpty() || lock.place() == 0
+        ? messages.text("lock.wanted")
+        : messages.text("lock.queued", String.valueOf(lock.place()), holder);
+  }
+
+  private void section(List<String> lines, String title, TextColumns table) {
+    List<String> rows = table.lines(INDENT, style.color());
+    if (!rows.isEmpty()) {
+      lines.add("");
+      lines.add(TerminalColour.BOLD.write(messages.text(title), style.color()));
+      lines.addAll(rows);
+    }
+  }
+
+  private static String shown(Object value) {
+    String text = TerminalText.line(value instanceof String string ? string : Json.write(value));
+    return ShortText.of(text, SHOWN);
+  }
+}

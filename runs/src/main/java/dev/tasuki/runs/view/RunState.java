@@ -1,0 +1,53 @@
+package dev.tasuki.runs.view;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+
+/** The state of a run: what it is about, or how it ended. Also a tag: {@code state:held}. */
+public enum RunState {
+  RUNNING("running"),
+  WAITING("waiting"),
+  HELD("held"),
+  /** A person has paused it, or what it works on. */
+  PAUSED("paused"),
+  UNDOING("undoing"),
+  DONE("done"),
+  NO_ACTION("no-action"),
+  HANDED_OVER("handed-over"),
+  REFUSED("refused"),
+  FAILED("failed"),
+  DENIED("denied"),
+  ABORTED("aborted"),
+  /** Somebody ended it in Temporal, at once and without any undo. */
+  TERMINATED("terminated"),
+  /** Temporal ended it at the time limit of its workflow. */
+  TIMED_OUT("timed-out");
+
+  private final String word;
+
+  RunState(String word) {
+    this.word = word;
+  }
+
+  @JsonValue
+  public String word() {
+    return word;
+  }
+
+  public boolean ended() {
+    return switch (this) {
+      case RUNNING, WAITING, HELD, PAUSED, UNDOING -> false;
+      case DONE, NO_ACTION, HANDED_OVER, REFUSED, FAILED, DENIED, ABORTED, TERMINATED, TIMED_OUT ->
+          true;
+    };
+  }
+
+  /** Whether it is an end that a run comes to by itself, and not one that Temporal imposes. */
+  public boolean outcome() {
+    return ended() && this != TERMINATED && this != TIMED_OUT;
+  }
+
+  /** Whether the run came to an end that nobody has to look at: exit code 0. */
+  public boolean good() {
+    return this == DONE || this == NO_ACTION || this == HANDED_OVER;
+  }
+}

@@ -1,0 +1,66 @@
+package dev.tasuki.runs.view;
+
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * One line of the step tree.
+ *
+ * @param depth 0 for a step of the body
+ * @param kind the language's key, such as {@code action}
+ * @param action of an action step; otherwise empty
+ * @param detail what a person should know of its state in one line: result, progress, reason of
+ *     failure
+ */
+public record StepView(
+    String path,
+    int depth,
+    String kind,
+    String title,
+    String action,
+    StepState state,
+    String detail,
+    int attempts,
+    Optional<Instant> started,
+    Optional<Instant> ended,
+    @Beside Text detailText) {
+  /** How the end of a path looks where the runbook gives a step no name. */
+  private static final Pattern UNNAMED =
+      Pattern.compile(
+          "(?:^|/)(?:assert|choose|finish|foreach|parallel|run|set|steps|wait)-[0-9]+$");
+
+  public StepView {
+    detailText = Text.beside(detail, detailText);
+  }
+
+  /** Whether nobody has named it, and nothing is wrong with it: users need not see it. */
+  public boolean quiet() {
+    boolean untitled = title.isEmpty() || title.equals(path);
+    return untitled && action.isEmpty() && UNNAMED.matcher(path).find() && !state.bad();
+  }
+
+  /** These steps without the inside of each block that has not begun or was skipped. */
+  public static List<StepView> folded(List<StepView> steps) {
+    List<StepView> shown = new ArrayList<>();
+    int deepest = Integer.MAX_VALUE;
+    for (StepView step : steps) {
+      if (step.depth <= deepest) {
+        shown.add(step);
+        boolean idle = step.state == StepState.PENDING || step.state == StepState.SKIPPED;
+        deepest = idle && step.kind.equals("block") ? step.depth : Integer.MAX_VALUE;
+      }
+    }
+    return shown;
+  }
+
+  /** The same step with another line of detail. */
+  public StepView withDetail(Text text) {
+    return new StepView(
+        path, depth, kind, title, action, state, text.english(), attempts, started, ended, text);
+  }
+}

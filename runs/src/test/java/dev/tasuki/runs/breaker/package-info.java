@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.runs.breaker;
+
+import org.jspecify.annotations.NullMarked;

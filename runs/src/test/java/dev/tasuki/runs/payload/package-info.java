@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.runs.payload;
+
+import org.jspecify.annotations.NullMarked;

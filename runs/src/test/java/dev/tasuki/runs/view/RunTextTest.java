@@ -1,0 +1,265 @@
+package dev.tasuki.runs.view;
+
+import static dev.tasuki.runs.view.SampleRuns.NOW;
+import static dev.tasuki.runs.view.SampleRuns.START;
+import static dev.tasuki.runs.view.SampleRuns.asking;
+import static dev.tasuki.runs.view.SampleRuns.held;
+import static dev.tasuki.runs.view.SampleRuns.view;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunView.Held;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ResourceText;
+import dev.tasuki.values.message.Text;
+import java.io.IOException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Golden texts: {@code src/test/resources/dev/tasuki/runs/view/*.txt}. */
+class RunTextTest {
+
+  @Test
+  void anOpenQuestionIsShownWithItsPlanAndTheCommandThatAnswersIt() throws IOException {
+    assertThat(english(ZoneOffset.UTC).render(asking(), List.of("replace"), NOW))
+        .isEqualTo(golden("asking.txt"));
+  }
+
+  @Test
+  void theSameInJapaneseStandsInColumnsThoughItsCharactersAreWide() throws IOException {
+    RunText text = new RunText(new RunText.Style(Locale.JAPANESE, false, ZoneId.of("Asia/Tokyo")));
+    assertThat(text.render(asking(), List.of("replace"), NOW)).isEqualTo(golden("asking-ja.txt"));
+  }
+
+  @Test
+  void aHeldRunShowsWhyWhatWasChangedAndEveryWayOn() throws IOException {
+    assertThat(english(ZoneOffset.UTC).render(held(), List.of(), NOW))
+        .isEqualTo(golden("held.txt"));
+  }
+
+  private static RunView stopped(RunState state, String now, Held... held) {
+    SortedMap<String, Object> json = Json.tree(view("", state));
+    json.put("now", now);
+    json.put("held", List.of(held));
+    json.put("questions", List.of());
+    return Json.convert(json, RunView.class);
+  }
+
+  private static Held frozen(String... ways) {
+    return new Held(
+        "drain",
+        1,
+        "frozen",
+        "TSK431",
+        false,
+        List.of(ways),
+        START,
+        "",
+        new TreeMap<>(),
+        List.of(),
+        List.of(),
+        false,
+        Text.EMPTY);
+  }
+
+  @Test
+  void whatIsPausedIsResumedByTheCommandThatThePauseNamesAndNotByOneInItsReason() {
+    String now =
+        "paused: target prod-a is paused by ken since 2026: tasuki resume --all is no good. To go on: tasuki resume --target prod-a";
+    assertThat(english(ZoneOffset.UTC).render(stopped(RunState.PAUSED, now), NOW))
+        .contains("Your next  ./tasuki resume --target prod-a\n")
+        .contains("a person who resumes");
+    assertThat(english(ZoneOffset.UTC).render(stopped(RunState.PAUSED, "paused"), NOW))
+        .contains("Your next  ./tasuki freezes\n");
+  }
+
+  @Test
+  void whatIsFrozenIsLetPassWhereSomebodyMayAndGoesOnByItselfOtherwise() {
+    assertThat(
+            english(ZoneOffset.UTC)
+                .render(stopped(RunState.HELD, "held", frozen("retry", "pass", "abort")), NOW))
+        .contains("Your next  ./tasuki pass 7f3ak29q5d drain --reason TEXT\n")
+        .contains("when the freeze ends");
+    assertThat(
+            english(ZoneOffset.UTC)
+                .render(stopped(RunState.HELD, "held", frozen("retry", "abort")), NOW))
+        .contains("Your next  ./tasuki freezes   (nothing to do: drain goes on by itself");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en, true", "en, false", "ja, true", "ja, false"})
+  void everyWayOnHasAMeaningWhateverIsKnown(Locale language, boolean unknown) {
+    List<String> ways = Arrays.stream(WayOn.values()).map(WayOn::word).toList();
+    Held held =
+        new Held(
+            "drain",
+            1,
+            "frozen",
+            "TSK431",
+            unknown,
+            ways,
+            START,
+            "",
+            new TreeMap<>(),
+            List.of(),
+            List.of(),
+            false,
+            Text.EMPTY);
+    RunText text = new RunText(new RunText.Style(language, false, ZoneOffset.UTC));
+    assertThat(text.render(stopped(RunState.HELD, "held", held), NOW))
+        .contains(ways.stream().map(way -> "tasuki " + way + " ").toList());
+  }
+
+  @Test
+  void whoMayNotAnswerIsToldSoInsteadOfGettingACommandThatWillBeRefused() {
+    assertThat(english(ZoneOffset.UTC).render(asking(), List.of(), NOW))
+        .contains("Your next  ./tasuki show 7f3ak29q5d --watch   (you may not answer");
+  }
+
+  @Test
+  void colourIsUsedOnlyWhenAskedForAndSaysNothingThatWordsDoNot() {
+    String plain = english(ZoneOffset.UTC).render(held(), NOW);
+    String colored =
+        new RunText(new RunText.Style(Locale.ENGLISH, true, ZoneOffset.UTC)).render(held(), NOW);
+    assertThat(plain).doesNotContain("\u001b");
+    assertThat(colored).contains("\u001b[31m");
+    assertThat(colored.replaceAll("\u001b\\[[0-9]*m", "")).isEqualTo(plain);
+  }
+
+  @Test
+  void theBundleInForceAtItsStartStandsUnderItsHead() {
+    SortedMap<String, Object> json = Json.tree(view("", RunState.WAITING));
+    json.put("bundle", "3f2a9c1@0123456789ab by reviewer-1");
+    assertThat(english(ZoneOffset.UTC).render(Json.convert(json, RunView.class), NOW).lines())
+        .element(2)
+        .isEqualTo("bundle in force at its start: 3f2a9c1@0123456789ab by reviewer-1");
+  }
+
+  @Test
+  void whatPeopleAnsweredStandsThereWithTheirReasonsAndFields() {
+    SortedMap<String, Object> json = Json.tree(view("", RunState.RUNNING));
+    SortedMap<String, Object> fields = new TreeMap<>(Map.of("nodes", List.of("n1"), "zone", "a"));
+    json.put(
+        "answers",
+        List.of(
+            answered("replace", RunView.Answered.APPROVE, "hanako", "決済障害の\u001b[1m切り分け"),
+            new RunView.Answered(
+                "pick", 1, RunView.Answered.ANSWER, "taro", START, "", fields, true)));
+    RunView view = Json.convert(json, RunView.class);
+    assertThat(english(ZoneOffset.UTC).render(view, NOW).lines())
+        .anyMatch(line -> line.matches(" +03:00:00 +replace +approved by hanako +決済障害の.?\\[1m切り分け"))
+        .anyMatch(line -> line.matches(" +03:00:00 +pick +answered by taro +nodes=.*n1.*, zone=a"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        RunView.Answered.APPROVE,
+        RunView.Answered.DENY,
+        RunView.Answered.BREAK_GLASS,
+        RunView.Answered.ANSWER,
+        "retry",
+        "skip",
+        "done",
+        "undo",
+        "abort",
+        "pass"
+      })
+  void everyKindOfAnswerHasItsWordsInBothLanguages(String what) {
+    SortedMap<String, Object> json = Json.tree(view("", RunState.RUNNING));
+    json.put("answers", List.of(answered("replace", what, "hanako", "")));
+    RunView view = Json.convert(json, RunView.class);
+    assertThat(english(ZoneOffset.UTC).render(view, NOW)).contains("by hanako");
+    assertThat(
+            new RunText(new RunText.Style(Locale.JAPANESE, false, ZoneOffset.UTC))
+                .render(view, NOW))
+        .contains("hanako が");
+  }
+
+  @Test
+  void whoMayNotDecideAQuestionIsNamedWithTheReason() {
+    SortedMap<String, Object> question = Json.tree(asking().questions().getFirst());
+    question.put(
+        "excluded",
+        List.of(
+            new RunView.Excluded("hanako", RunView.Excluded.REQUESTER, ""),
+            new RunView.Excluded("taro", RunView.Excluded.FORM, "pick"),
+            new RunView.Excluded("ken", RunView.Excluded.INPUT, "")));
+    SortedMap<String, Object> json = Json.tree(asking());
+    json.put("questions", List.of(question));
+    RunView view = Json.convert(json, RunView.class);
+    assertThat(english(ZoneOffset.UTC).render(view, NOW))
+        .contains("Not by", "hanako, who asked for the run", "taro, who answered the form pick")
+        .contains("ken, who changed an input");
+    assertThat(
+            new RunText(new RunText.Style(Locale.JAPANESE, false, ZoneOffset.UTC))
+                .render(view, NOW))
+        .contains("承認不可", "taro（フォーム pick に回答した人）");
+  }
+
+  private static RunView.Answered answered(String path, String what, String by, String reason) {
+    return new RunView.Answered(path, 1, what, by, START, reason, new TreeMap<>(), true);
+  }
+
+  @Test
+  void anOpenFormIsShownWithItsFieldsAndTheCommandThatAnswersIt() {
+    SortedMap<String, Object> json = Json.tree(view("", RunState.WAITING));
+    json.put(
+        "forms",
+        List.of(
+            new RunView.Form(
+                "pick",
+                1,
+                "Which nodes?",
+                List.of("@sre"),
+                List.of(
+                    new RunView.Field(
+                        "nodes",
+                        "list of name",
+                        "",
+                        true,
+                        List.of(),
+                        List.of("n1", "n2"),
+                        Text.EMPTY)),
+                List.of("the lights are on"),
+                START,
+                Optional.of(START.plusSeconds(60)),
+                Text.EMPTY)));
+    json.put(
+        "locks", List.of(new RunView.Lock("prod-a/nodes", false, "", START, Optional.empty(), 0)));
+    String text = english(ZoneOffset.UTC).render(Json.convert(json, RunView.class), NOW);
+    assertThat(text)
+        .contains("Form pick: Which nodes?")
+        .contains("one of: n1, n2")
+        .contains("item 1")
+        .contains("./tasuki answer 7f3ak29q5d pick nodes=VALUE --checked")
+        .contains("@sre, to answer pick")
+        .contains("prod-a/nodes  waited for");
+  }
+
+  @Test
+  void outsideTextCannotSteerTheTerminal() {
+    RunView view = view("\u001b[2Jnode\u0007 is\nnot\u202e ready", RunState.RUNNING);
+    assertThat(english(ZoneOffset.UTC).render(view, NOW))
+        .contains("Wrong      \uFFFD[2Jnode\uFFFD is not\uFFFD ready\n");
+  }
+
+  private static RunText english(ZoneId zone) {
+    return new RunText(new RunText.Style(Locale.ENGLISH, false, zone));
+  }
+
+  private static String golden(String name) {
+    return ResourceText.of(RunTextTest.class, name);
+  }
+}

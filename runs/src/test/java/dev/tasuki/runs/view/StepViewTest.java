@@ -1,0 +1,42 @@
+package dev.tasuki.runs.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class StepViewTest {
+  private static StepView step(String path, String kind, StepState state) {
+    return new StepView(
+        path,
+        path.length() - 1,
+        kind,
+        "",
+        "",
+        state,
+        "",
+        0,
+        Optional.empty(),
+        Optional.empty(),
+        Text.EMPTY);
+  }
+
+  @Test
+  void onlyABlockThatHasNotRunIsOneLine() {
+    List<StepView> steps =
+        List.of(
+            step("a", "block", StepState.SKIPPED),
+            step("aa", "action", StepState.NOT_RUN),
+            step("b", "block", StepState.RUNNING),
+            step("ba", "block", StepState.PENDING),
+            step("baa", "action", StepState.PENDING),
+            step("c", "steps", StepState.PENDING),
+            step("ca", "action", StepState.PENDING));
+
+    assertThat(StepView.folded(steps))
+        .extracting(StepView::path)
+        .containsExactly("a", "b", "ba", "c", "ca");
+  }
+}

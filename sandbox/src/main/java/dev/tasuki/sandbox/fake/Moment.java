@@ -1,0 +1,9 @@
+package dev.tasuki.sandbox.fake;
+
+/** When a held request stands still. */
+public enum Moment {
+  /** The fake has the request, and nothing has changed yet. */
+  BEFORE_EFFECT,
+  /** The change has happened, and the caller has no answer yet. */
+  AFTER_EFFECT
+}

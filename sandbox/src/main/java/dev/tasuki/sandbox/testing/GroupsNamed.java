@@ -1,0 +1,29 @@
+package dev.tasuki.sandbox.testing;
+
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.outline.AskedApprovers;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Every group that a runbook, or one that it runs, names. */
+final class GroupsNamed {
+  private GroupsNamed() {}
+
+  static SortedSet<String> in(PinnedRunbook runbook) {
+    SortedSet<String> groups = new TreeSet<>();
+    add(runbook.definition(), groups);
+    runbook.runbooks().values().forEach(child -> add(child, groups));
+    return groups;
+  }
+
+  private static void add(RunbookDefinition definition, SortedSet<String> groups) {
+    groups.add(definition.owner());
+    for (PlacedStep placed : Outline.of(definition).placedSteps()) {
+      placed.step().gate().ifPresent(gate -> groups.addAll(gate.approvers()));
+      groups.addAll(AskedApprovers.by(placed.step()));
+    }
+  }
+}

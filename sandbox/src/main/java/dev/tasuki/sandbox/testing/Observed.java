@@ -1,0 +1,30 @@
+package dev.tasuki.sandbox.testing;
+
+import dev.tasuki.runs.view.RunView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * What a case came to.
+ *
+ * @param view as it was last seen; absent if the run could not begin
+ * @param message that the run ended with
+ * @param took by the run's own clock
+ * @param failures what fails the case, whatever it expects
+ * @param inputs path of an action → what it was last called with
+ */
+public record Observed(
+    Optional<RunView> view,
+    String message,
+    List<String> ran,
+    List<String> undone,
+    List<String> lastly,
+    List<String> asked,
+    List<String> reads,
+    List<String> debts,
+    SortedMap<String, Object> outputs,
+    Duration took,
+    List<String> failures,
+    SortedMap<String, SortedMap<String, Object>> inputs) {}

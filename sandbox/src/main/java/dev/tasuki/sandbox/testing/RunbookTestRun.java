@@ -1,0 +1,216 @@
+package dev.tasuki.sandbox.testing;
+
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.testing.PersonAct;
+import dev.tasuki.runbook.testing.RunbookTestCase;
+import dev.tasuki.runbook.testing.StepPaths;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.sandbox.testing.result.CaseLog;
+import dev.tasuki.workflows.run.RunInput;
+import dev.tasuki.workflows.run.RunOutcome;
+import dev.tasuki.workflows.run.RunTags;
+import dev.tasuki.workflows.run.TaskQueues;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowException;
+import io.temporal.client.WorkflowNotFoundException;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowStub;
+import io.temporal.common.WorkflowExecutionHistory;
+import io.temporal.testing.TestWorkflowEnvironment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** One case on a server. */
+final class RunbookTestRun {
+  /** Of real time; a case takes a fraction of a second. */
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  private final PinnedRunbook runbook;
+  private final RunbookTestCase test;
+  private final CaseLog ledger = new CaseLog();
+  private final String id;
+  private final RunPaths runs;
+  private final Map<String, RunView> views = new LinkedHashMap<>();
+  private @Nullable SimulatedResponders people;
+
+  RunbookTestRun(PinnedRunbook runbook, RunbookTestCase test) {
+    this.runbook = runbook;
+    this.test = test;
+    this.id = runbook.definition().id() + ":" + test.target().name() + ":test";
+    this.runs = new RunPaths(id, StepPaths.of(runbook));
+  }
+
+  /**
+   * What a run left behind.
+   *
+   * @param histories of the run and its children
+   */
+  record Left(
+      CaseLog ledger,
+      Optional<RunView> view,
+      Optional<RunOutcome> outcome,
+      List<WorkflowExecutionHistory> histories) {}
+
+  Left run(RunbookTestServer testServer) {
+    TestWorkflowEnvironment server = testServer.server();
+    WorkflowClient client = server.getWorkflowClient();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Runnable stop = () -> stop(client.newUntypedWorkflowStub(id));
+      SimulatedHandlers handlers = new SimulatedHandlers(runbook, test, runs, ledger, stop);
+      RunsOfCase spokenTo = new RunsOfCase(client, RunbookTestServer.KEYS.signer(), threads);
+      SimulatedResponders played =
+          new SimulatedResponders(
+              test.people().stream().map(this::afterPremise).toList(),
+              new SimulatedAnswers(groups(), spokenTo, handlers, ledger, stop),
+              new RunbookTestClock(server.getWorkflowServiceStubs().getRawChannel()),
+              runs,
+              ledger,
+              stop,
+              id);
+      people = played;
+      testServer.enter(
+          new RunbookTestServer.Player(
+              id,
+              handlers,
+              this::seen,
+              () -> {
+                ledger.standsStill();
+                // Not in the thread that brings the server's answers.
+                var _ = CompletableFuture.runAsync(stop);
+              }));
+      Optional<RunOutcome> outcome = outcome(client);
+      if (ledger.stoodStill()) {
+        // Who has spoken to a broken run would wait for its answer for most of a minute.
+        threads.shutdownNow();
+      }
+      played.end();
+      played
+          .unasked()
+          .forEach(
+              act ->
+                  ledger.failure(
+                      "%s at \"%s\" was never asked (line %d)"
+                          .formatted(act.by(), act.at(), act.place().line())));
+      return new Left(ledger, view(id), outcome, histories(client));
+    }
+  }
+
+  /**
+   * A run that is held reads its premise again. An order at that same moment would cancel the read
+   * just as it ends, which this server cannot take ({@link RefusedCancellations}). Time is skipped
+   * only once the read is over.
+   */
+  private PersonAct afterPremise(PersonAct act) {
+    boolean premise =
+        !runbook.definition().premise().isEmpty()
+            || runbook.runbooks().values().stream().anyMatch(child -> !child.premise().isEmpty());
+    return premise && act.after().isZero() && act.deed() instanceof PersonAct.Deed.Choose
+        ? new PersonAct(act.place(), act.at(), act.by(), Duration.ofSeconds(1), act.deed())
+        : act;
+  }
+
+  private Optional<RunOutcome> outcome(WorkflowClient client) {
+    WorkflowStub run =
+        client.newUntypedWorkflowStub(
+            runbook.definition().id(),
+            WorkflowOptions.newBuilder()
+                .setWorkflowId(id)
+                .setTaskQueue(TaskQueues.DEFAULT)
+                .build());
+    StartRecord start = start();
+    RunTags tags = RunTags.of(true, false, runbook.definition(), start, "");
+    var _ =
+        run.start(
+            new RunInput(
+                RunbookTestServer.KEYS.signer().sign(start), runbook, false, Optional.of(tags)));
+    try {
+      return Optional.of(
+          run.getResult(PATIENCE.toMillis(), TimeUnit.MILLISECONDS, RunOutcome.class));
+    } catch (WorkflowException e) {
+      // Failed, refused to start, or stopped since the test has failed: its view says more.
+      if (view(id).isEmpty()) {
+        ledger.failure("the run could not begin: " + deepest(e));
+      } else if (ledger.failures().isEmpty() && !view(id).orElseThrow().state().ended()) {
+        ledger.failure("the run broke off: " + deepest(e));
+      }
+      return Optional.empty();
+    } catch (TimeoutException e) {
+      ledger.failure("the run did not end within %d s".formatted(PATIENCE.toSeconds()));
+      stop(run);
+      return Optional.empty();
+    }
+  }
+
+  private static void stop(WorkflowStub run) {
+    try {
+      run.terminate("the test has failed");
+    } catch (WorkflowNotFoundException e) {
+      // It has ended by itself.
+    }
+  }
+
+  private static String deepest(Throwable thrown) {
+    return thrown.getCause() == null
+        ? String.valueOf(thrown.getMessage())
+        : deepest(thrown.getCause());
+  }
+
+  private StartRecord start() {
+    return new StartRecord(
+        id,
+        runbook.digest(),
+        test.parameters(),
+        test.target(),
+        new Person(test.requester(), groups()),
+        test.mode(),
+        test.reason(),
+        Optional.empty(),
+        test.begins(),
+        Optional.empty(),
+        test.occasion());
+  }
+
+  private List<String> groups() {
+    SortedSet<String> groups = new TreeSet<>(GroupsNamed.in(runbook));
+    groups.add(test.target().owner());
+    groups.remove("");
+    return List.copyOf(groups);
+  }
+
+  private void seen(RunView view) {
+    synchronized (views) {
+      views.put(view.id(), view);
+    }
+    if (people != null) {
+      people.see(view);
+    }
+  }
+
+  private Optional<RunView> view(String run) {
+    synchronized (views) {
+      return Optional.ofNullable(views.get(run));
+    }
+  }
+
+  private List<WorkflowExecutionHistory> histories(WorkflowClient client) {
+    List<String> runs;
+    synchronized (views) {
+      runs = new ArrayList<>(views.keySet());
+    }
+    return runs.stream().map(client::fetchHistory).toList();
+  }
+}

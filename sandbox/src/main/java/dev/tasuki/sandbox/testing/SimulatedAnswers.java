@@ -1,0 +1,199 @@
+package dev.tasuki.sandbox.testing;
+
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.runbook.input.ChangedInputs;
+import dev.tasuki.runbook.testing.PersonAct;
+import dev.tasuki.runbook.testing.PersonAct.Deed;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.AnswerRecord;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.RunView.Form;
+import dev.tasuki.runs.view.RunView.Held;
+import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.sandbox.testing.result.CaseLog;
+import dev.tasuki.workflows.pause.SwitchesWorkflow;
+import dev.tasuki.workflows.run.RunOperations;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * Sends what the responders of a case do to its runs, as the records that the starter would sign.
+ */
+final class SimulatedAnswers {
+  private static final ChangedInputs INPUTS = new ChangedInputs(StandardCatalogue.get());
+
+  private final List<String> groups;
+  private final RunsOfCase spokenTo;
+  private final SimulatedHandlers handlers;
+  private final CaseLog ledger;
+  private final Runnable stop;
+  private int clicks;
+
+  /**
+   * The answers of one case.
+   *
+   * @param groups that everybody is in: who may decide is a matter of policy, not of a runbook
+   * @param stop ends the run at once, since the case has failed
+   */
+  SimulatedAnswers(
+      List<String> groups,
+      RunsOfCase spokenTo,
+      SimulatedHandlers handlers,
+      CaseLog ledger,
+      Runnable stop) {
+    this.groups = groups;
+    this.spokenTo = spokenTo;
+    this.handlers = handlers;
+    this.ledger = ledger;
+    this.stop = stop;
+  }
+
+  void turn(String run, PersonAct act, boolean paused) {
+    SwitchRecord order =
+        new SwitchRecord(
+            SwitchScope.RUN,
+            run,
+            paused,
+            person(act),
+            "the test says so",
+            click(),
+            Instant.EPOCH.plusSeconds(clicks));
+    spokenTo
+        .client()
+        .newUntypedWorkflowStub(run)
+        .signal(SwitchesWorkflow.SWITCHED, spokenTo.signer().sign(order));
+  }
+
+  Answer decide(RunView view, Question question, PersonAct act) {
+    return switch (act.deed()) {
+      case Deed.Approve _ -> decide(view, question, act, Verdict.APPROVE, "");
+      case Deed.Choose choose when aborts(choose) -> abort(view, act, choose);
+      case Deed.Deny deny -> decide(view, question, act, Verdict.DENY, deny.reason());
+      case Deed.Fill _, Deed.Choose _, Deed.Pause _, Deed.Silence _ ->
+          unfit(act, "asks for an approval");
+    };
+  }
+
+  private Answer decide(
+      RunView view, Question question, PersonAct act, Verdict verdict, String reason) {
+    DecisionRecord decision =
+        new DecisionRecord(
+            view.id(),
+            view.firstRunId(),
+            question.gate(),
+            question.revision(),
+            question.digest(),
+            person(act),
+            verdict,
+            reason,
+            click(),
+            Instant.EPOCH,
+            verdict == Verdict.APPROVE ? question.confirm() : "",
+            false);
+    return spokenTo.say(view.id(), RunOperations.DECIDE, decision);
+  }
+
+  Answer answer(RunView view, Form form, PersonAct act) {
+    if (act.deed() instanceof Deed.Choose choose && aborts(choose)) {
+      return abort(view, act, choose);
+    }
+    if (!(act.deed() instanceof Deed.Fill fill)) {
+      return unfit(act, "asks for a form to be filled");
+    }
+    AnswerRecord answer =
+        new AnswerRecord(
+            view.id(),
+            view.firstRunId(),
+            form.path(),
+            form.revision(),
+            fill.fields(),
+            IntStream.rangeClosed(1, form.checklist().size()).boxed().toList(),
+            person(act),
+            click(),
+            Instant.EPOCH);
+    // Of a task, the answer says that it is done.
+    handlers.happenedSaysSomebody(act.at());
+    return spokenTo.say(view.id(), RunOperations.ANSWER, answer);
+  }
+
+  private static boolean aborts(Deed.Choose choose) {
+    return choose.way().equals(WayOn.ABORT.word());
+  }
+
+  /** Of a run that is not held. */
+  private Answer abort(RunView view, PersonAct act, Deed.Choose choose) {
+    CommandRecord command =
+        new CommandRecord(
+            view.id(),
+            view.firstRunId(),
+            "",
+            0,
+            WayOn.ABORT,
+            !choose.leave(),
+            person(act),
+            choose.reason(),
+            click(),
+            Instant.EPOCH,
+            new TreeMap<>(),
+            "");
+    return spokenTo.say(view.id(), RunOperations.COMMAND, command);
+  }
+
+  Answer command(RunView view, Held held, PersonAct act) {
+    if (!(act.deed() instanceof Deed.Choose choose)) {
+      return unfit(act, "is held, and offers: " + String.join(", ", held.ways()));
+    }
+    WayOn way =
+        Arrays.stream(WayOn.values())
+            .filter(one -> one.word().equals(choose.way()))
+            .findFirst()
+            .orElseThrow();
+    CommandRecord command =
+        new CommandRecord(
+            view.id(),
+            view.firstRunId(),
+            held.path(),
+            held.revision(),
+            way,
+            way == WayOn.ABORT && !choose.leave(),
+            person(act),
+            choose.reason(),
+            click(),
+            Instant.EPOCH,
+            way == WayOn.RETRY
+                ? INPUTS.typed(held.action(), held.input(), choose.fields())
+                : choose.fields(),
+            choose.proof());
+    if (choose.way().equals("done")) {
+      handlers.happenedSaysSomebody(act.at());
+    }
+    return spokenTo.say(view.id(), RunOperations.COMMAND, command);
+  }
+
+  private Answer unfit(PersonAct act, String what) {
+    ledger.failure(
+        "at \"%s\" the run %s; %s does something else there (line %d)"
+            .formatted(act.at(), what, act.by(), act.place().line()));
+    stop.run();
+    return new Answer(false, "");
+  }
+
+  private Person person(PersonAct act) {
+    return new Person(act.by(), groups);
+  }
+
+  private synchronized String click() {
+    clicks++;
+    return "click-" + clicks;
+  }
+}

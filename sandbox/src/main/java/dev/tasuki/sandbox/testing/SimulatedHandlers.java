@@ -1,0 +1,301 @@
+package dev.tasuki.sandbox.testing;
+
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.value.AnswerCompletion;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.EvidenceReference;
+import dev.tasuki.protocol.activity.EvidenceRequest;
+import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.protocol.activity.TargetRequest;
+import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.lock.LockAnswer;
+import dev.tasuki.protocol.lock.LockRequest;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.input.GivenInputs;
+import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.testing.Reply;
+import dev.tasuki.runbook.testing.RunbookTestCase;
+import dev.tasuki.runbook.testing.StepPath;
+import dev.tasuki.runbook.testing.StepPaths;
+import dev.tasuki.sandbox.testing.result.CaseLog;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.lock.LockState;
+import dev.tasuki.workflows.lock.LockWorkflow;
+import dev.tasuki.workflows.run.TaskQueues;
+import io.temporal.activity.Activity;
+import io.temporal.activity.DynamicActivity;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowStub;
+import io.temporal.common.converter.EncodedValues;
+import io.temporal.failure.ApplicationFailure;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The one activity of a case: answers as the test says, and fails as real handlers fail. */
+final class SimulatedHandlers implements DynamicActivity {
+  private static final String CHANGED = "changed";
+  private static final GivenInputs INPUTS = new GivenInputs(StandardCatalogue.get());
+
+  private final PinnedRunbook runbook;
+  private final Target target;
+  private final StepPaths paths;
+  private final OutputsRead read;
+  private final Script script;
+  private final CaseLog ledger;
+  private final RunPaths runs;
+  private final Runnable stop;
+
+  /** Attempts whose worker died, by path. */
+  private final SortedMap<String, Reply.Crashes> crashed = new TreeMap<>();
+
+  /**
+   * The handlers of one case.
+   *
+   * @param stop ends the run at once, since the case has failed
+   */
+  SimulatedHandlers(
+      PinnedRunbook runbook, RunbookTestCase test, RunPaths runs, CaseLog ledger, Runnable stop) {
+    this.runbook = runbook;
+    this.runs = runs;
+    this.target = test.target();
+    this.paths = StepPaths.of(runbook);
+    this.read = new OutputsRead(runbook);
+    this.script = new Script(test, runbook.guards().keySet());
+    this.ledger = ledger;
+    this.stop = stop;
+  }
+
+  @Override
+  public synchronized Object execute(EncodedValues arguments) {
+    String name = Activity.getExecutionContext().getInfo().getActivityType();
+    return switch (name) {
+      case ActivityNames.GATE_POLICY -> ShippedPolicy.of(arguments.get(0, GateRequest.class));
+      case ActivityNames.TARGET -> named(arguments.get(0, TargetRequest.class).name());
+      case ActivityNames.LOCK -> ask(arguments.get(0, LockRequest.class));
+      case ActivityNames.EVIDENCE ->
+          new EvidenceReference(Json.digest(arguments.get(0, EvidenceRequest.class)));
+      default -> action(name, arguments.get(0, ActionCall.class));
+    };
+  }
+
+  /** The lock itself is the real one. */
+  private static LockAnswer ask(LockRequest request) {
+    WorkflowStub lock =
+        Activity.getExecutionContext()
+            .getWorkflowClient()
+            .newUntypedWorkflowStub(
+                LockWorkflow.TYPE,
+                WorkflowOptions.newBuilder()
+                    .setWorkflowId(LockWorkflow.idOf(request.key()))
+                    .setTaskQueue(TaskQueues.DEFAULT)
+                    .build());
+    var _ =
+        lock.signalWithStart(
+            LockWorkflow.REQUEST,
+            new Object[] {request},
+            new Object[] {LockState.free(request.key())});
+    return new LockAnswer(request.key());
+  }
+
+  /** Another place than the run's, as if it were configured. */
+  private Target named(String name) {
+    if (target.equals(Target.none())) {
+      // Without an owner, nobody could pass a gate there.
+      return new Target(name, "cluster", "", "", "production", runbook.definition().owner());
+    }
+    String kind = name.equals(target.account()) ? "account" : target.kind();
+    return new Target(
+        name, kind, target.account(), target.region(), target.environment(), target.owner());
+  }
+
+  private Object action(String name, ActionCall call) {
+    ActionFacts facts = runbook.facts(ActivityNames.actionOf(name), call.input());
+    List<String> refused = INPUTS.complaints(facts.name(), call.input());
+    if (!refused.isEmpty()) {
+      throw failure(
+          facts,
+          RunbookError.INPUT_INVALID,
+          "%s cannot be called: %s".formatted(facts.name(), String.join("; ", refused)));
+    }
+    if (ActivityNames.isLook(name)) {
+      return new Look(new TreeMap<>(), List.of(), Fidelity.NONE);
+    }
+    String path = path(call);
+    if (ActivityNames.isProbe(name)) {
+      return probe(path, call, facts);
+    }
+    boolean ownProbe =
+        !facts.risk().changes() && paths.find(path).map(StepPath::changes).orElse(false);
+    return ownProbe ? ownProbe(path, call, facts) : act(path, call, facts);
+  }
+
+  private String path(ActionCall call) {
+    return runs.of(call.run().workflowId(), call.step());
+  }
+
+  /** The runbook's own probe for a lost attempt: a read like any other, under a name of its own. */
+  private ActionAnswer ownProbe(String path, ActionCall call, ActionFacts facts) {
+    ActionAnswer answer = act(path + "/probe", call, facts);
+    Reply.Crashes lost = crashed.get(path);
+    if (lost != null && lost.after()) {
+      crashed.remove(path);
+      ledger.did(path, true, call.input());
+    }
+    return answer;
+  }
+
+  private ActionAnswer act(String path, ActionCall call, ActionFacts facts) {
+    Reply.Crashes lost = crashed.remove(path);
+    Optional<Reply> reply =
+        lost == null
+            ? script.next(path, facts.name())
+            : Optional.of(lost.then().orElse(new Reply.Says(new TreeMap<>())));
+    return switch (reply.orElseGet(() -> unsaid(path, call, facts))) {
+      case Reply.Says says -> answer(path, call, facts, says);
+      case Reply.Holds holds -> {
+        SortedMap<String, Object> output = new TreeMap<>();
+        output.put("holds", holds.holds());
+        yield answer(path, call, facts, new Reply.Says(output));
+      }
+      case Reply.Fails fails -> throw failure(facts, fails.code(), fails.message());
+      case Reply.Crashes crash -> {
+        crashed.put(path, crash);
+        throw failure(
+            facts,
+            RunbookError.OUTCOME_UNKNOWN,
+            "the worker died " + (crash.after() ? "after" : "before") + " the effect");
+      }
+    };
+  }
+
+  private ActionAnswer answer(String path, ActionCall call, ActionFacts facts, Reply.Says says) {
+    SortedMap<String, String> constants = new TreeMap<>();
+    for (String input : facts.chosenBy()) {
+      Optional.ofNullable(call.input().get(input))
+          .ifPresent(value -> constants.put(input, String.valueOf(value)));
+    }
+    SortedMap<String, Object> output = new TreeMap<>();
+    Instant now =
+        Instant.ofEpochMilli(
+            Activity.getExecutionContext().getInfo().getCurrentAttemptScheduledTimestamp());
+    if (AnswerCompletion.complete(facts.output(), constants, says.output(), now).answer()
+        instanceof Map<?, ?> fields) {
+      fields.forEach((field, value) -> output.put(String.valueOf(field), value));
+    }
+    if (facts.name().equals("kubernetes.list")
+        && constants.getOrDefault("apiVersion", "").isEmpty()) {
+      output.computeIfPresent("items", (_, items) -> withAskedLabels(items, call));
+    }
+    boolean changes = facts.risk().changes();
+    ledger.did(path, changes, call.input());
+    return kept(
+        new ActionAnswer(output, changes && !Boolean.FALSE.equals(output.get(CHANGED))),
+        call,
+        facts);
+  }
+
+  /** The real list shows only the labels that {@code labelKeys} names. */
+  private static List<?> withAskedLabels(Object items, ActionCall call) {
+    List<?> asked = (List<?>) call.input().getOrDefault("labelKeys", List.of());
+    return ((List<?>) items)
+        .stream()
+            .map(
+                item -> {
+                  Map<Object, Object> shown = new TreeMap<>((Map<?, ?>) item);
+                  if (shown.get("labels") instanceof Map<?, ?> labels) {
+                    Map<Object, Object> named = new TreeMap<>(labels);
+                    named.keySet().retainAll(asked);
+                    shown.put("labels", named);
+                  }
+                  return shown;
+                })
+            .toList();
+  }
+
+  /** As the real handlers reduce what they were answered; the run itself asks for the evidence. */
+  private static ActionAnswer kept(ActionAnswer whole, ActionCall call, ActionFacts facts) {
+    if (call.keeping().filter(k -> !k.keep().isEmpty() && k.evidence().isEmpty()).isEmpty()) {
+      return whole;
+    }
+    try {
+      return ActionAnswer.kept(
+          call.keeping().get().reduce(whole.output(), facts.output()), whole.changed());
+    } catch (RunbookException e) {
+      return ActionAnswer.flawed(String.valueOf(e.getMessage()), whole.changed());
+    }
+  }
+
+  /** What is answered where the test says nothing. */
+  private Reply unsaid(String path, ActionCall call, ActionFacts facts) {
+    boolean needed =
+        !AnswerCompletion.needsNothing(facts.output())
+            && paths.find(path).map(read::reads).orElse(!facts.risk().changes());
+    if (needed) {
+      ledger.failure(
+          "the test has no answer for \"%s\" (%s), which was called with %s"
+              .formatted(path, facts.name(), Json.write(call.input())));
+      stop.run();
+      return new Reply.Fails(RunbookError.TARGET_INVALID, "the test has no answer for it");
+    }
+    return new Reply.Says(new TreeMap<>());
+  }
+
+  private ProbeAnswer probe(String path, ActionCall call, ActionFacts facts) {
+    Reply.Crashes lost = crashed.get(path);
+    if (lost == null) {
+      return new ProbeAnswer.CannotTell("the test says that the outcome is unknown");
+    }
+    if (!lost.after()) {
+      return new ProbeAnswer.DidNotHappen("the test has the worker die before the effect");
+    }
+    crashed.remove(path);
+    return switch (lost.then().orElse(new Reply.Says(new TreeMap<>()))) {
+      case Reply.Says says -> new ProbeAnswer.Happened(answer(path, call, facts, says));
+      case Reply.Fails fails -> throw failure(facts, fails.code(), fails.message());
+      case Reply.Holds _, Reply.Crashes _ ->
+          new ProbeAnswer.CannotTell("the test says that the probe cannot tell");
+    };
+  }
+
+  /** As {@code FailureMapper} makes them: Temporal itself repeats only reads that may pass. */
+  private static ApplicationFailure failure(ActionFacts facts, RunbookError code, String message) {
+    boolean again =
+        !facts.risk().changes()
+            && (code.category().passing() || code == RunbookError.OUTCOME_UNKNOWN);
+    ApplicationFailure failure =
+        again
+            ? ApplicationFailure.newFailure(message, code.id())
+            : ApplicationFailure.newNonRetryableFailure(message, code.id(), refusal(code, message));
+    failure.setStackTrace(new StackTraceElement[0]);
+    return failure;
+  }
+
+  /** A test that has an action fail has it refused: nothing was changed. */
+  private static FailureDetails refusal(RunbookError code, String message) {
+    return new FailureDetails(
+            code.id(), Text.unkeyed(message), Optional.empty(), Optional.empty(), Optional.empty())
+        .after(List.of(), new TreeMap<>(), code.category().definite());
+  }
+
+  /** A person said that an attempt happened of which nobody knew. */
+  synchronized void happenedSaysSomebody(String path) {
+    crashed.remove(path);
+    boolean change = paths.find(path).map(StepPath::changes).orElse(false);
+    if (change) {
+      ledger.did(path, true, new TreeMap<>());
+    }
+  }
+}

@@ -1,0 +1,252 @@
+package dev.tasuki.sandbox.testing;
+
+import dev.tasuki.runbook.testing.PersonAct;
+import dev.tasuki.runbook.testing.PersonAct.Deed;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.RunView.Form;
+import dev.tasuki.runs.view.RunView.Held;
+import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.sandbox.testing.result.CaseLog;
+import io.grpc.Status;
+import io.temporal.client.WorkflowUpdateException;
+import io.temporal.failure.ApplicationFailure;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.Phaser;
+
+/**
+ * The responders of a case. Whatever the run asks stops the clock, till the person who answers has
+ * done so; what nobody answers fails the case.
+ */
+final class SimulatedResponders {
+  private final SimulatedAnswers answers;
+  private final RunbookTestClock clock;
+  private final RunPaths runs;
+  private final CaseLog ledger;
+
+  private final Runnable stop;
+  private final List<PersonAct> left;
+  private final String run;
+  private final SortedSet<String> noticed = new TreeSet<>();
+
+  /** Those who wait for their time or speak, and whoever waits for them. */
+  private final Phaser busy = new Phaser(1);
+
+  private volatile boolean over;
+
+  /**
+   * The responders of one case.
+   *
+   * @param stop ends the run at once, since the case has failed
+   * @param run id of the case's own run
+   */
+  SimulatedResponders(
+      List<PersonAct> acts,
+      SimulatedAnswers answers,
+      RunbookTestClock clock,
+      RunPaths runs,
+      CaseLog ledger,
+      Runnable stop,
+      String run) {
+    this.run = run;
+    this.answers = answers;
+    this.clock = clock;
+    this.runs = runs;
+    this.ledger = ledger;
+
+    this.stop = stop;
+    this.left = new ArrayList<>(acts);
+  }
+
+  /** Called in the run's own thread, before its task is over. */
+  synchronized void see(RunView view) {
+    for (Question question : view.questions()) {
+      if (noticed.add(view.id() + " asks " + question.gate() + " " + question.revision())) {
+        String path = runs.of(view.id(), question.gate());
+        ledger.asked(path);
+        needed(
+            new Asked(path, question.approvals().size()),
+            "the gate at \"%s\" asks: %s".formatted(path, question.ask()),
+            act -> answers.decide(view, question, act));
+      }
+    }
+    for (Form form : view.forms()) {
+      if (noticed.add(view.id() + " wants " + form.path() + " " + form.revision())) {
+        String path = runs.of(view.id(), form.path());
+        ledger.asked(path);
+        needed(
+            new Asked(path, 1),
+            "the form at \"%s\" asks: %s".formatted(path, form.text()),
+            act -> answers.answer(view, form, act));
+      }
+    }
+    for (Held held : view.held()) {
+      if (noticed.add(view.id() + " holds " + held.path() + " " + held.revision())) {
+        String path = runs.of(view.id(), held.path());
+        needed(
+            new Asked(path, 1),
+            "the run is held at \"%s\": %s".formatted(path, held.why()),
+            act -> answers.command(view, held, act));
+      }
+    }
+  }
+
+  /**
+   * Something that waits for responders.
+   *
+   * @param people how many of them
+   */
+  private record Asked(String path, int people) {}
+
+  private interface Doing {
+    Answer by(PersonAct act);
+  }
+
+  private synchronized void needed(Asked asked, String what, Doing doing) {
+    Optional<PersonAct> act =
+        left.stream().filter(one -> one.at().equals(asked.path())).findFirst();
+    if (act.isEmpty()) {
+      ledger.failure(what + " (no responder in the test answers it)");
+      clock.stop();
+      begin(this::breakOff);
+      return;
+    }
+    left.remove(act.get());
+    if (act.get().deed() instanceof Deed.Silence) {
+      return;
+    }
+    clock.stop();
+    if (act.get().deed() instanceof Deed.Pause pause) {
+      begin(() -> pause(act.get(), pause, () -> needed(asked, what, doing)));
+      return;
+    }
+    begin(() -> speak(act.get(), what, doing));
+    // Several approvals of one approval request are given one after the other.
+    if (act.get().deed() instanceof Deed.Approve) {
+      approvals(asked)
+          .forEach(
+              other -> {
+                clock.stop();
+                begin(() -> speak(other, what, doing));
+              });
+    }
+  }
+
+  /** Stops the whole run for a while; what it asked is still asked then. */
+  private void pause(PersonAct act, Deed.Pause pause, Runnable then) {
+    try {
+      if (clock.pass(act.after())) {
+        answers.turn(run, act, true);
+        if (clock.pass(pause.time())) {
+          answers.turn(run, act, false);
+          then.run();
+          return;
+        }
+      }
+      tooLate(act);
+    } finally {
+      clock.goOn();
+    }
+  }
+
+  private void begin(Runnable deed) {
+    busy.register();
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            deed.run();
+          } finally {
+            busy.arriveAndDeregister();
+          }
+        });
+  }
+
+  private void breakOff() {
+    over = true;
+    try {
+      stop.run();
+    } finally {
+      clock.goOn();
+    }
+  }
+
+  /** The run has ended: who still waits for his time has come too late. */
+  void end() {
+    over = true;
+    clock.end();
+    busy.arriveAndAwaitAdvance();
+  }
+
+  private List<PersonAct> approvals(Asked asked) {
+    List<PersonAct> more =
+        left.stream()
+            .filter(one -> one.at().equals(asked.path()))
+            .takeWhile(one -> one.deed() instanceof Deed.Approve || one.deed() instanceof Deed.Deny)
+            .limit(asked.people() - 1L)
+            .toList();
+    left.removeAll(more);
+    return more;
+  }
+
+  private void speak(PersonAct act, String what, Doing doing) {
+    if (!clock.pass(act.after())) {
+      tooLate(act);
+      return;
+    }
+    try {
+      if (over) {
+        tooLate(act);
+      } else {
+        doing.by(act);
+      }
+    } catch (WorkflowUpdateException e) {
+      ledger.failure("%s, but %s was refused: %s".formatted(what, act.by(), reason(e)));
+      stop.run();
+    } catch (RunsOfCase.StandsStill e) {
+      ledger.standsStill();
+      stop.run();
+    } catch (RuntimeException e) {
+      if (hasEnded(e)) {
+        tooLate(act);
+        return;
+      }
+      ledger.failure("%s, and %s was not heard: %s".formatted(what, act.by(), reason(e)));
+      stop.run();
+    } finally {
+      clock.goOn();
+    }
+  }
+
+  /** The run ended while somebody spoke: Temporal then knows neither the run nor what was said. */
+  private static boolean hasEnded(Throwable thrown) {
+    return Status.fromThrowable(thrown).getCode() == Status.Code.NOT_FOUND;
+  }
+
+  /** Worth a word only where nothing else says why. */
+  private void tooLate(PersonAct act) {
+    if (ledger.failures().isEmpty()) {
+      ledger.failure(
+          "%s came too late to \"%s\": the run had ended (line %d)"
+              .formatted(act.by(), act.at(), act.place().line()));
+    }
+  }
+
+  private static String reason(Throwable thrown) {
+    Throwable cause = thrown;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return cause instanceof ApplicationFailure failure
+        ? failure.getOriginalMessage()
+        : String.valueOf(cause.getMessage());
+  }
+
+  /** Those who were never asked. */
+  synchronized List<PersonAct> unasked() {
+    return List.copyOf(left);
+  }
+}

@@ -1,0 +1,204 @@
+package dev.tasuki.sandbox.testing.result;
+
+import dev.tasuki.runbook.testing.Expectations;
+import dev.tasuki.runbook.testing.Expectations.Wanted;
+import dev.tasuki.runbook.testing.RunbookTestCase;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.sandbox.testing.AskedTriggers;
+import dev.tasuki.sandbox.testing.Observed;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.type.DurationText;
+import dev.tasuki.values.yaml.TypedJson;
+import dev.tasuki.values.yaml.YamlNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Holds what a case expects against what it came to. */
+public final class CaseComparison {
+  private final Observed seen;
+  private final List<Finding> findings = new ArrayList<>();
+
+  private CaseComparison(Observed seen) {
+    this.seen = seen;
+  }
+
+  /** Everything that differs, in the order of importance. */
+  public static List<Finding> of(RunbookTestCase test, Observed seen) {
+    CaseComparison comparison = new CaseComparison(seen);
+    seen.failures()
+        .forEach(failure -> comparison.findings.add(Finding.failure(test.place(), failure)));
+    comparison.compare(test.expect());
+    return List.copyOf(comparison.findings);
+  }
+
+  private void compare(Expectations expect) {
+    String state = seen.view().map(RunView::state).map(RunState::word).orElse("not begun");
+    expect.outcome().ifPresent(wanted -> texts("outcome", wanted, wanted.value().word(), state));
+    expect.message().ifPresent(this::message);
+    expect.ran().ifPresent(wanted -> lists("ran", wanted, seen.ran()));
+    expect.undone().ifPresent(wanted -> lists("undone", wanted, seen.undone()));
+    expect.lastly().ifPresent(wanted -> lists("finally", wanted, seen.lastly()));
+    expect.asked().ifPresent(wanted -> lists("asked", wanted, seen.asked()));
+    expect.reads().ifPresent(wanted -> lists("reads", wanted, seen.reads()));
+    lists("failed-rollbacks", expect.debts(), seen.debts());
+    expect.outputs().forEach(this::output);
+    expect.states().forEach(this::state);
+    expect.inputs().forEach(this::input);
+    expect
+        .within()
+        .filter(wanted -> seen.took().compareTo(wanted.value()) > 0)
+        .ifPresent(
+            wanted ->
+                texts(
+                    "within",
+                    wanted,
+                    "≤ " + DurationText.write(wanted.value()),
+                    DurationText.write(seen.took())));
+  }
+
+  private void message(Wanted<String> wanted) {
+    if (!seen.message().contains(wanted.value())) {
+      texts("message", wanted, "… " + wanted.value() + " …", seen.message());
+    }
+  }
+
+  private void output(String name, Wanted<YamlNode> wanted) {
+    Optional<Object> value = Optional.ofNullable(seen.outputs().get(name));
+    String expected = Json.write(TypedJson.like(wanted.value(), value));
+    texts("outputs." + name, wanted, expected, value.map(Json::write).orElse("(none)"));
+  }
+
+  private void input(String path, Wanted<YamlNode> wanted) {
+    SortedMap<String, Object> called = seen.inputs().getOrDefault(path, new TreeMap<>());
+    named("inputs." + path, wanted, called);
+  }
+
+  /** Compares what a mapping names, and nothing else. */
+  private void named(String what, Wanted<YamlNode> wanted, SortedMap<String, Object> actual) {
+    if (wanted.value() instanceof YamlNode.Mapping map) {
+      for (YamlNode.Entry entry : map.entries()) {
+        Optional<Object> value = Optional.ofNullable(actual.get(entry.name()));
+        if (entry.value() instanceof YamlNode.Mapping
+            && value.orElse(null) instanceof Map<?, ?> inside) {
+          SortedMap<String, Object> inner = new TreeMap<>();
+          inside.forEach((name, one) -> inner.put(String.valueOf(name), one));
+          named(what + "." + entry.name(), new Wanted<>(entry.value(), entry.key().place()), inner);
+        } else {
+          texts(
+              what + "." + entry.name(),
+              new Wanted<>(entry.value(), entry.key().place()),
+              Json.write(TypedJson.like(entry.value(), value)),
+              value.map(Json::write).orElse("(none)"));
+        }
+      }
+    }
+  }
+
+  /** What an alert starts. */
+  public static List<Finding> of(RunbookTestCase test, AskedTriggers.Found found) {
+    CaseComparison comparison =
+        new CaseComparison(
+            new Observed(
+                Optional.empty(),
+                String.join("; ", found.failures()),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                new TreeMap<>(),
+                Duration.ZERO,
+                List.of(),
+                new TreeMap<>()));
+    Expectations expect = test.expect();
+    expect.message().ifPresent(comparison::message);
+    Optional<Wanted<YamlNode>> starts = expect.starts();
+    if (starts.isEmpty()) {
+      comparison.findings.add(
+          Finding.failure(test.place(), "a case with an \"alert\" expects \"starts\""));
+    } else if (!(starts.get().value() instanceof YamlNode.Mapping)) {
+      comparison.texts(
+          "starts",
+          starts.get(),
+          "false",
+          found.starts().isEmpty() ? "false" : Json.write(found.starts()));
+    } else if (found.starts().isEmpty()) {
+      String why = String.join("; ", found.failures());
+      comparison.texts(
+          "starts", starts.get(), "a run", why.isEmpty() ? "no trigger fits" : "nothing: " + why);
+    } else {
+      comparison.named("starts", starts.get(), found.starts().getFirst());
+    }
+    return List.copyOf(comparison.findings);
+  }
+
+  private void state(String path, Wanted<String> wanted) {
+    String actual =
+        seen.view()
+            .flatMap(
+                view ->
+                    view.steps().stream()
+                        .filter(step -> step.path().equals(path))
+                        .map(step -> step.state().word())
+                        .findFirst())
+            .orElse("(none)");
+    texts("states." + path, wanted, wanted.value(), actual);
+  }
+
+  private void texts(String what, Wanted<?> wanted, String expected, String actual) {
+    if (!expected.equals(actual)) {
+      findings.add(new Finding(wanted.place(), what, expected, actual, List.of()));
+    }
+  }
+
+  private void lists(String what, Wanted<List<String>> wanted, List<String> actual) {
+    List<String> expected = wanted.value();
+    if (!expected.equals(actual)) {
+      findings.add(
+          new Finding(
+              wanted.place(),
+              what,
+              "[" + String.join(", ", expected) + "]",
+              "[" + String.join(", ", actual) + "]",
+              difference(expected, actual)));
+    }
+  }
+
+  /** Line by line along the longest common part. */
+  private static List<String> difference(List<String> expected, List<String> actual) {
+    int[][] common = new int[expected.size() + 1][actual.size() + 1];
+    for (int i = expected.size() - 1; i >= 0; i--) {
+      for (int j = actual.size() - 1; j >= 0; j--) {
+        common[i][j] =
+            expected.get(i).equals(actual.get(j))
+                ? common[i + 1][j + 1] + 1
+                : Math.max(common[i + 1][j], common[i][j + 1]);
+      }
+    }
+    List<String> lines = new ArrayList<>();
+    int i = 0;
+    int j = 0;
+    while (i < expected.size() || j < actual.size()) {
+      if (i < expected.size() && j < actual.size() && expected.get(i).equals(actual.get(j))) {
+        lines.add("  " + expected.get(i));
+        i++;
+        j++;
+      } else if (j == actual.size()
+          || (i < expected.size() && common[i + 1][j] >= common[i][j + 1])) {
+        lines.add("- " + expected.get(i));
+        i++;
+      } else {
+        lines.add("+ " + actual.get(j));
+        j++;
+      }
+    }
+    return lines;
+  }
+}

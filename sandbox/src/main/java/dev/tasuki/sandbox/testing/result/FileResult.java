@@ -1,0 +1,25 @@
+package dev.tasuki.sandbox.testing.result;
+
+import dev.tasuki.sandbox.testing.RunbookTestFile;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One file of tests, run.
+ *
+ * @param coverage absent if nothing of it was run
+ */
+public record FileResult(
+    RunbookTestFile file, List<CaseResult> cases, Optional<Coverage> coverage) {
+  public FileResult {
+    cases = List.copyOf(cases);
+  }
+
+  public long failed() {
+    return cases.stream().filter(one -> !one.passed()).count();
+  }
+
+  String runbook() {
+    return file.test().map(test -> test.runbook()).orElse("");
+  }
+}

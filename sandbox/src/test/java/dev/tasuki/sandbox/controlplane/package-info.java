@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.sandbox.controlplane;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,45 @@
+package dev.tasuki.slack.blockkit;
+
+import dev.tasuki.values.json.Json;
+import java.util.List;
+
+/**
+ * What a message shows.
+ *
+ * @param text for notifications, screen readers and old clients; escaped, at most 4,000 characters
+ * @param blocks as JSON, at most 50; empty for a message of text alone, shown as it is written
+ */
+public record SlackMessage(String text, String blocks) {
+  public static final int LONGEST_TEXT = 4000;
+  private static final int MOST_BLOCKS = 50;
+
+  /** Slack refuses a message whose blocks have about 13,000 characters together. */
+  public static final int LONGEST_BLOCKS = 10_000;
+
+  public static SlackMessage of(String text, List<Block> blocks) {
+    if (blocks.size() > MOST_BLOCKS) {
+      throw new IllegalArgumentException(
+          blocks.size() + " blocks; Slack takes " + MOST_BLOCKS + " in a message");
+    }
+    return new SlackMessage(SlackText.shown(text), Json.write(blocks));
+  }
+
+  /** What blocks count for {@link #LONGEST_BLOCKS}: all that is sent, since Slack does not say. */
+  public static int length(List<Block> blocks) {
+    return Json.write(blocks).length();
+  }
+
+  public static SlackMessage ofText(String data) {
+    return new SlackMessage(SlackText.shown(SlackText.lines(data, LONGEST_TEXT)), "");
+  }
+
+  /** Equal for messages that show the same. */
+  public String digest() {
+    return Json.digest(this).substring("sha256:".length()).substring(0, 16);
+  }
+
+  /** The text alone, for when Slack refuses the blocks. */
+  public SlackMessage withoutBlocks(String hint) {
+    return new SlackMessage(text + "\n" + hint, "[]");
+  }
+}

@@ -1,0 +1,147 @@
+package dev.tasuki.slack.run;
+
+import dev.tasuki.configuration.TasukiConfiguration.Group;
+import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.TasukiConfiguration.Policy;
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.slack.blockkit.SlackText;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Calls users in Slack by name: those who may act, without those who are away and with those who
+ * stand in for them. Slack shows a message in which somebody is called as one for that person.
+ */
+public final class Mentions {
+  /** Of a larger group, some are called and the group is named. */
+  private static final int MOST = 10;
+
+  private final People people;
+  private final Allowances allowances;
+  private final InstantSource clock;
+  private final String commander;
+
+  public Mentions(People people, Policy policy, InstantSource clock) {
+    this(people, new Allowances(policy.may()), clock, "");
+  }
+
+  private Mentions(People people, Allowances allowances, InstantSource clock, String commander) {
+    this.people = people;
+    this.allowances = allowances;
+    this.clock = clock;
+    this.commander = commander;
+  }
+
+  /** The same for a run whose incident this person commands. */
+  public Mentions commandedBy(String person) {
+    return new Mentions(people, allowances, clock, person);
+  }
+
+  /** Those whose approval is still needed; nobody decides about what they asked for themselves. */
+  String deciding(RunView view, RunView.Question question) {
+    List<String> groups = question.awaited();
+    return text(
+        groups,
+        members(groups).stream()
+            .filter(member -> !member.name().equals(view.requester().name()))
+            .filter(member -> !question.approved().contains(member.name()))
+            .toList());
+  }
+
+  /** Those who may answer a form. */
+  String answering(RunView.Form form) {
+    return text(form.who(), members(form.who()));
+  }
+
+  /**
+   * Those who may say how a run goes on: the owners of its target and who started it, as far as
+   * they may; where that is nobody, whoever may.
+   */
+  String ordering(RunView view) {
+    List<String> owners = owners(view);
+    List<Member> near =
+        people.members().values().stream()
+            .filter(member -> member.name().equals(view.requester().name()) || in(member, owners))
+            .filter(member -> may(member, view))
+            .toList();
+    List<Member> called =
+        near.isEmpty()
+            ? people.members().values().stream().filter(member -> may(member, view)).toList()
+            : near;
+    return text(owners, called);
+  }
+
+  /** The groups, with {@code @}, behind the owners of a run's target. */
+  List<String> behind(RunView view) {
+    return owners(view).stream()
+        .flatMap(owner -> Optional.ofNullable(people.groups().get(owner)).stream())
+        .map(Group::escalatesTo)
+        .filter(next -> !next.isEmpty())
+        .toList();
+  }
+
+  /** Everybody in some groups. */
+  String all(List<String> groups) {
+    return text(groups, members(groups));
+  }
+
+  private static List<String> owners(RunView view) {
+    return view.target().owner().isEmpty() ? List.of() : List.of(view.target().owner());
+  }
+
+  private List<Member> members(Collection<String> groups) {
+    return people.members().values().stream().filter(member -> in(member, groups)).toList();
+  }
+
+  private boolean in(Member member, Collection<String> groups) {
+    return groups.contains(member.name())
+        || (groups.contains(IncidentView.COMMANDER) && member.name().equals(commander))
+        || people.groupsOf(member.name(), clock.instant()).stream().anyMatch(groups::contains);
+  }
+
+  private boolean may(Member member, RunView view) {
+    return allowances.may(
+        new Person(member.name(), people.groupsOf(member.name(), clock.instant())),
+        Verb.COMMAND,
+        view.runbook(),
+        view.target().environment());
+  }
+
+  /** Whom Slack does not know is called by the name of the group, which wakes nobody. */
+  private String text(List<String> groups, List<Member> called) {
+    List<String> words = new ArrayList<>();
+    called.stream()
+        .filter(member -> !away(member))
+        .flatMap(member -> member.slackUser().stream())
+        .distinct()
+        .limit(MOST)
+        .forEach(user -> words.add("<@" + user + ">"));
+    groups.stream()
+        .flatMap(
+            name ->
+                Optional.ofNullable(people.groups().get(name)).flatMap(Group::slackGroup).stream())
+        .forEach(id -> words.add("<!subteam^" + id + ">"));
+    if (words.isEmpty() || called.size() > MOST) {
+      groups.forEach(group -> words.add(SlackText.line(group, 100)));
+    }
+    return String.join(" ", words);
+  }
+
+  private boolean away(Member member) {
+    return member.substitute().filter(by -> today().isBefore(by.until())).isPresent();
+  }
+
+  private LocalDate today() {
+    return clock.instant().atZone(ZoneOffset.UTC).toLocalDate();
+  }
+}

@@ -1,0 +1,42 @@
+package dev.tasuki.slack.run;
+
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.SlackMessage;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.values.message.Messages;
+import java.util.List;
+
+/**
+ * What calls an approval request to mind that nobody has answered: a message of its own in its
+ * thread.
+ */
+public final class ReminderMessage {
+  private static final int LONGEST = 300;
+
+  private final Messages messages;
+  private final MessageContext around;
+
+  public ReminderMessage(Messages messages, MessageContext around) {
+    this.messages = messages;
+    this.around = around;
+  }
+
+  /** Names one reminder; each is posted once. */
+  public static String key(RunView.Question question) {
+    return "remind:" + question.gate() + ":" + question.revision() + ":" + question.reminders();
+  }
+
+  public SlackMessage of(RunView view, RunView.Question question) {
+    String text =
+        messages.text(
+            question.escalated() ? "remind.escalated" : "remind.open",
+            SlackText.line(question.ask(), LONGEST),
+            SlackText.line(Policies.needed(question, messages), LONGEST),
+            SlackText.date(question.expires()),
+            SlackText.code("tasuki approve " + view.id(), LONGEST),
+            around.mentions().deciding(view, question),
+            SlackText.link(around.pages().apply(view.id()), messages.text("run.open")));
+    return SlackMessage.of(text, List.of(Block.Section.of(text)));
+  }
+}

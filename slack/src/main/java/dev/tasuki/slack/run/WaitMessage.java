@@ -1,0 +1,187 @@
+package dev.tasuki.slack.run;
+
+import dev.tasuki.runs.view.NowText;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.Stopped;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.Lines;
+import dev.tasuki.slack.blockkit.SlackMessage;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Calls responders to a run that stands still: what happened, and what lets it go on. */
+public final class WaitMessage {
+  private static final int LONGEST = 300;
+
+  private final Messages messages;
+  private final Locale language;
+  private final MessageContext around;
+
+  public WaitMessage(Messages messages, Locale language, MessageContext around) {
+    this.messages = messages;
+    this.language = language;
+    this.around = around;
+  }
+
+  /**
+   * The message.
+   *
+   * @param reminder 0 for the first
+   * @param paged what became of the call to the groups behind those who have not acted; empty where
+   *     they were not called
+   */
+  public SlackMessage of(RunView view, Wait wait, int reminder, String paged) {
+    List<String> lines = new ArrayList<>();
+    String called = called(view, wait);
+    String title =
+        messages.text(
+            "wait." + kind(wait),
+            SlackText.line(view.title(), LONGEST),
+            SlackText.line(view.target().name() + " · " + view.target().environment(), LONGEST));
+    if (reminder > 0) {
+      wait.since()
+          .ifPresent(since -> lines.add(messages.text("wait.still", SlackText.date(since))));
+    }
+    lines.add(called.isEmpty() ? title : title + " " + called);
+    lines.addAll(why(view, wait));
+    if (wait instanceof Wait.Order) {
+      lines.addAll(RunMessage.changes(view, messages, RunMessage.MOST_CHANGES));
+    }
+    if (!paged.isEmpty()) {
+      lines.add(paged);
+    }
+    return SlackMessage.of(title + " " + called, blocks(view, wait, lines));
+  }
+
+  /** The same for a window, in which nobody is called. */
+  public List<Block> details(RunView view, Wait wait) {
+    return blocks(view, wait, why(view, wait));
+  }
+
+  private List<Block> blocks(RunView view, Wait wait, List<String> lines) {
+    List<Block> blocks = new ArrayList<>(Lines.sections(lines));
+    List<Block.Button> buttons =
+        switch (wait) {
+          case Wait.Order(var held) ->
+              held.ways().stream()
+                  .map(
+                      way ->
+                          Block.Button.of(
+                              messages.text("button." + wayKey(held, way)),
+                              RunButtons.way(way),
+                              StepReference.text(view, held.path(), held.revision())))
+                  .toList();
+          case Wait.Answer(var form) ->
+              List.of(
+                  Block.Button.of(
+                          messages.text("button.answer"),
+                          RunButtons.ANSWER,
+                          StepReference.text(view, form.path(), form.revision()))
+                      .primary());
+          case Wait.Resume _ ->
+              List.of(
+                  Block.Button.of(messages.text("button.resume"), RunButtons.RESUME, view.id()));
+        };
+    if (!buttons.isEmpty()) {
+      blocks.add(new Block.Actions(Json.digestOfText(wait.key()), buttons));
+    }
+    blocks.add(
+        Block.Context.of(
+            messages.text(
+                "question.elsewhere", SlackText.code("tasuki show " + view.id(), LONGEST)),
+            SlackText.link(around.pages().apply(view.id()), messages.text("run.open"))));
+    return blocks;
+  }
+
+  /** What remains of the message once nobody is waited for there. */
+  public SlackMessage over(RunView view, WaitKey key) {
+    String text =
+        messages.text(
+            "wait.over",
+            SlackText.line(view.title(), LONGEST),
+            SlackText.line(view.target().name(), LONGEST),
+            SlackText.said(NowText.of(view, language), LONGEST));
+    List<String> lines = new ArrayList<>(List.of(text));
+    view.answers().stream()
+        .filter(answer -> !answer.atGate() && key.about().equals(keyOf(answer)))
+        .forEach(
+            answer ->
+                lines.add(
+                    messages.text(
+                            "wait.by." + answer.what(),
+                            SlackText.line(answer.person(), 100),
+                            SlackText.date(answer.at()))
+                        + (answer.reason().isEmpty()
+                            ? ""
+                            : ": " + SlackText.line(answer.reason(), LONGEST))));
+    return SlackMessage.of(text, Lines.sections(lines));
+  }
+
+  private static String keyOf(RunView.Answered answer) {
+    return answer.what().equals(RunView.Answered.ANSWER)
+        ? Wait.formKey(answer.path(), answer.revision())
+        : Wait.heldKey(answer.path(), answer.revision());
+  }
+
+  private static String kind(Wait wait) {
+    return switch (wait) {
+      case Wait.Order order -> Stopped.frozen(order.held()) ? "frozen" : "held";
+      case Wait.Answer _ -> "form";
+      case Wait.Resume _ -> "paused";
+    };
+  }
+
+  private String called(RunView view, Wait wait) {
+    return switch (wait) {
+      // It goes on by itself.
+      case Wait.Order order when Stopped.frozen(order.held()) -> "";
+      case Wait.Order _, Wait.Resume _ -> around.mentions().ordering(view);
+      case Wait.Answer answer -> around.mentions().answering(answer.form());
+    };
+  }
+
+  private List<String> why(RunView view, Wait wait) {
+    return switch (wait) {
+      case Wait.Order order -> held(view, order.held());
+      case Wait.Answer answer ->
+          List.of(
+              messages.text(
+                  "wait.asked",
+                  SlackText.lines(answer.form().promptText().in(language), 4 * LONGEST)));
+      case Wait.Resume _ ->
+          List.of(messages.text("wait.why", SlackText.said(NowText.of(view, language), LONGEST)));
+    };
+  }
+
+  private List<String> held(RunView view, RunView.Held held) {
+    List<String> lines = new ArrayList<>();
+    lines.add(messages.text("wait.step", SlackText.line(title(view, held.path()), LONGEST)));
+    lines.add(messages.text("wait.why", SlackText.said(held.whyText().in(language), 2 * LONGEST)));
+    if (held.unknown()) {
+      lines.add(messages.text("wait.unknown"));
+    }
+
+    return lines;
+  }
+
+  /** Of what nobody knows, some ways on say what happened. */
+  public static String wayKey(RunView.Held held, String way) {
+    return switch (way) {
+      case "retry", "skip", "done" -> (held.unknown() ? "way.unknown." : "way.") + way;
+      default -> "way." + way;
+    };
+  }
+
+  static String title(RunView view, String path) {
+    return view.steps().stream()
+        .filter(step -> step.path().equals(path) && !step.title().isEmpty())
+        .map(StepView::title)
+        .findFirst()
+        .orElse(path);
+  }
+}

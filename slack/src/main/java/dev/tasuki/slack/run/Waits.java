@@ -1,0 +1,79 @@
+package dev.tasuki.slack.run;
+
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.protocol.notice.PageRequest;
+import dev.tasuki.protocol.notice.Paged;
+import dev.tasuki.runs.view.Reminders;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.slack.blockkit.SlackMessage;
+import dev.tasuki.values.message.Messages;
+import java.util.List;
+
+/** Which messages are due about what a run waits for, and who is woken. */
+public final class Waits {
+  private final Messages messages;
+  private final WaitMessage texts;
+  private final MessageContext around;
+
+  public Waits(Messages messages, WaitMessage texts, MessageContext around) {
+    this.messages = messages;
+    this.texts = texts;
+    this.around = around;
+  }
+
+  /** One message that is due, or stands already. */
+  public record Due(WaitKey key, Wait about, SlackMessage message) {}
+
+  /** The newest message about each wait. */
+  public List<Due> of(Announcement announcement) {
+    return Wait.of(announcement.view(), announcement.paused()).stream()
+        .map(wait -> due(announcement, wait))
+        .toList();
+  }
+
+  private Due due(Announcement announcement, Wait wait) {
+    int reminder =
+        announcement
+            .at()
+            .flatMap(at -> wait.since().map(since -> Reminders.due(since, at)))
+            .orElse(0);
+    int last = WaitKey.last(wait.key(), announcement.messages()).map(WaitKey::reminder).orElse(-1);
+    // The clock of a run never goes back, but its messages may be older than this build.
+    int number = Math.max(reminder, last);
+    String paged = number >= Reminders.ESCALATES ? page(announcement, wait) : "";
+    return new Due(
+        new WaitKey(wait.key(), number), wait, texts.of(announcement.view(), wait, number, paged));
+  }
+
+  /** Sent again it is the same page there; that nobody could be woken is told to all who read. */
+  private String page(Announcement announcement, Wait wait) {
+    RunView view = announcement.view();
+    List<String> behind = around.mentions().behind(view);
+    if (behind.isEmpty()) {
+      return "";
+    }
+    String called = around.mentions().all(behind);
+    boolean known =
+        WaitKey.last(wait.key(), announcement.messages())
+            .filter(last -> last.reminder() >= Reminders.ESCALATES)
+            .isPresent();
+    if (known) {
+      return messages.text("wait.escalated", called);
+    }
+    try {
+      Paged paged =
+          around
+              .pager()
+              .apply(
+                  new PageRequest(
+                      announcement.run(),
+                      announcement.run().firstRunId() + ":" + wait.key(),
+                      behind,
+                      messages.text("wait.page", view.title(), view.target().name(), view.id())));
+      return messages.text(paged.complete() ? "wait.escalated" : "wait.escalated.unpaged", called);
+    } catch (RunbookException e) {
+      return messages.text("wait.escalated.unpaged", called);
+    }
+  }
+}

@@ -1,0 +1,211 @@
+package dev.tasuki.starter.alert.sender;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Suppliers;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
+import com.google.common.util.concurrent.RateLimiter;
+import com.google.common.util.concurrent.UncheckedExecutionException;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.problem.CauseText;
+import java.io.ByteArrayInputStream;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.security.GeneralSecurityException;
+import java.security.Signature;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Date;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * Verifies messages of SNS and confirms subscriptions. No address of a message is ever called: the
+ * host is made of the configured topic. AWS's own verifier would bring its SDK into the starter.
+ */
+public final class SnsTopics {
+  /** SNS repeats a delivery for at most an hour. */
+  private static final Duration OLDEST = Duration.ofMinutes(75);
+
+  private static final Duration CALL = Duration.ofSeconds(5);
+  private static final int ANSWER_BYTES = 64 * 1024;
+  private static final Pattern CERTIFICATE =
+      Pattern.compile("/SimpleNotificationService-[-0-9A-Za-z]{1,64}\\.pem");
+  private static final List<String> OF_NOTIFICATION =
+      List.of("Message", "MessageId", "Subject", "Timestamp", "TopicArn", "Type");
+  private static final List<String> OF_CONFIRMATION =
+      List.of("Message", "MessageId", "SubscribeURL", "Timestamp", "Token", "TopicArn", "Type");
+
+  private final Supplier<HttpClient> http =
+      Suppliers.memoize(
+          () ->
+              HttpClient.newBuilder()
+                  .version(HttpClient.Version.HTTP_1_1)
+                  .connectTimeout(CALL)
+                  .build());
+  private final LoadingCache<String, X509Certificate> certificates =
+      CacheBuilder.newBuilder().maximumSize(100).build(CacheLoader.from(this::download));
+
+  /** Anybody can make up names of certificates. */
+  private final RateLimiter downloads = RateLimiter.create(10);
+
+  /**
+   * Checks topic, age and signature.
+   *
+   * @return the id of the message
+   * @throws RunbookException {@code UNAUTHENTICATED}; {@code ALERTS_DEFERRED} if SNS does not
+   *     answer
+   */
+  public String verify(AlertDelivery post) {
+    PostedJson message = post.json();
+    if (!message.has("/Signature")) {
+      throw refused("the message has no signature of SNS; turn off raw message delivery");
+    }
+    String topic = message.text("/TopicArn");
+    if (!post.settings().topics().contains(topic)) {
+      throw refused(
+          "the topic \"%s\" is not among the topics of this integration in tasuki.yml"
+              .formatted(Bounded.line(topic, 300)));
+    }
+    SignedTime.check(message.text("/Timestamp"), post.received(), OLDEST);
+    String version = message.text("/SignatureVersion");
+    if (!version.equals("2") && !(version.equals("1") && post.settings().allowSha1())) {
+      throw refused(
+          "the signature is not of version 2; set the topic's attribute SignatureVersion to 2, or allow-sha1 in tasuki.yml");
+    }
+    if (!signed(
+        message, certificate(post, topic, message.text("/SigningCertURL")), post.received())) {
+      throw refused(
+          "the signature is not one that SNS made of this message with a valid certificate");
+    }
+    return message.required("/MessageId");
+  }
+
+  private static boolean signed(PostedJson message, X509Certificate certificate, Instant now) {
+    try {
+      certificate.checkValidity(Date.from(now));
+      Signature signature =
+          Signature.getInstance(
+              message.text("/SignatureVersion").equals("2") ? "SHA256withRSA" : "SHA1withRSA");
+      signature.initVerify(certificate.getPublicKey());
+      for (String field :
+          message.text("/Type").equals("Notification") ? OF_NOTIFICATION : OF_CONFIRMATION) {
+        String value = message.text("/" + field);
+        // With a line break, the end of one field could be passed off as the next field.
+        if (!field.equals("Message") && value.contains("\n")) {
+          return false;
+        }
+        if (message.has("/" + field)) {
+          signature.update((field + "\n" + value + "\n").getBytes(UTF_8));
+        }
+      }
+      return signature.verify(Base64.getDecoder().decode(message.text("/Signature")));
+    } catch (GeneralSecurityException | IllegalArgumentException malformed) {
+      return false;
+    }
+  }
+
+  private X509Certificate certificate(AlertDelivery post, String topic, String address) {
+    String path = address.substring(Math.max(0, address.lastIndexOf('/')));
+    if (!CERTIFICATE.matcher(path).matches() || !address.equals(atAws(topic) + path)) {
+      throw refused(
+          "\"%s\" is not the address of a certificate of %s"
+              .formatted(Bounded.line(address, 200), atAws(topic)));
+    }
+    try {
+      return certificates.getUnchecked(endpoint(post, topic) + path);
+    } catch (UncheckedExecutionException e) {
+      throw e.getCause() instanceof RunbookException cause ? cause : e;
+    }
+  }
+
+  private X509Certificate download(String address) {
+    URI uri = URI.create(address);
+    if (!downloads.tryAcquire(Duration.ofSeconds(1))) {
+      throw unanswered(uri, "429");
+    }
+    try {
+      return (X509Certificate)
+          CertificateFactory.getInstance("X.509")
+              .generateCertificate(new ByteArrayInputStream(get(uri)));
+    } catch (GeneralSecurityException e) {
+      throw unanswered(uri, e.getClass().getSimpleName());
+    }
+  }
+
+  /** Confirms the subscription that a verified message asks for. */
+  public void confirm(AlertDelivery post) {
+    PostedJson message = post.json();
+    String topic = message.required("/TopicArn");
+    var _ =
+        get(
+            URI.create(
+                endpoint(post, topic)
+                    + "/?Action=ConfirmSubscription&TopicArn="
+                    + URLEncoder.encode(topic, UTF_8)
+                    + "&Token="
+                    + URLEncoder.encode(message.required("/Token"), UTF_8)));
+  }
+
+  private static String endpoint(AlertDelivery post, String topic) {
+    return post.settings().snsEndpoint().orElseGet(() -> atAws(topic));
+  }
+
+  private static String atAws(String topic) {
+    return "https://sns."
+        + topic.split(":", -1)[3]
+        + ".amazonaws.com"
+        + (topic.startsWith("arn:aws-cn:") ? ".cn" : "");
+  }
+
+  /** Follows no redirect. */
+  private byte[] get(URI uri) {
+    var call =
+        http.get()
+            .sendAsync(
+                HttpRequest.newBuilder(uri).build(),
+                HttpResponse.BodyHandlers.limiting(
+                    HttpResponse.BodyHandlers.ofByteArray(), ANSWER_BYTES));
+    try {
+      HttpResponse<byte[]> answer =
+          call.copy().orTimeout(CALL.toMillis(), TimeUnit.MILLISECONDS).join();
+      int status = answer.statusCode();
+      if (status >= 500 || status == 429) {
+        throw unanswered(uri, Integer.toString(status));
+      }
+      if (status != 200) {
+        throw refused(
+            "SNS does not know the certificate or token of this message (HTTP %d)"
+                .formatted(status));
+      }
+      return answer.body();
+    } catch (CompletionException e) {
+      call.cancel(true);
+      throw unanswered(uri, CauseText.of(e));
+    }
+  }
+
+  private static RunbookException unanswered(URI uri, String cause) {
+    return new RunbookException(
+        RunbookError.ALERTS_DEFERRED,
+        "SNS at %s cannot be asked now (%s); see that the starter can reach it, and send the message again"
+            .formatted(uri.getHost(), cause));
+  }
+
+  private static RunbookException refused(String why) {
+    return new RunbookException(RunbookError.UNAUTHENTICATED, why);
+  }
+}

@@ -1,0 +1,115 @@
+package dev.tasuki.starter.alert.source;
+
+import dev.tasuki.runbook.trigger.AlertMeaning;
+import dev.tasuki.runbook.trigger.AlertPlace;
+import dev.tasuki.runbook.trigger.AlertSeverity;
+import dev.tasuki.runbook.trigger.AlertTitle;
+import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.json.Json;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * One alert, whatever its source.
+ *
+ * @param source who made it, however it travelled
+ * @param identity the same as long as the same thing is unhealthy
+ * @param episodes the first tells this time that it is unhealthy from other times; a run of any
+ *     other is joined too. Empty if the source does not say which episode is over
+ * @param since when this episode began; without episodes, when it ended
+ * @param labels with its kind as {@code alertname}
+ * @param link back to the source; empty if it gave none
+ * @param detail the source's own fields
+ */
+public record Alert(
+    String source,
+    Status status,
+    AlertSeverity severity,
+    String identity,
+    List<String> episodes,
+    Instant since,
+    AlertPlace place,
+    SortedMap<String, String> labels,
+    SortedMap<String, String> annotations,
+    String link,
+    Object detail) {
+  private static final Set<String> OF_AWS =
+      Set.of("cloudwatch", "guardduty", "health", "eventbridge", "sns");
+
+  /** What the source says of the failure. */
+  public enum Status {
+    FIRING,
+    RESOLVED,
+    /** Neither, such as a test message: no trigger is asked. */
+    IGNORED
+  }
+
+  public Alert {
+    episodes = List.copyOf(episodes);
+    labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+    annotations = Collections.unmodifiableSortedMap(new TreeMap<>(annotations));
+  }
+
+  public String name() {
+    return Bounded.line(labels.getOrDefault("alertname", ""), 200);
+  }
+
+  /** For users: the annotation {@code summary}, otherwise {@code description}. */
+  public String summary() {
+    return Bounded.line(
+        annotations.getOrDefault("summary", annotations.getOrDefault("description", "")), 500);
+  }
+
+  /** Whether AWS made it: then its identity is the same on every way that it takes. */
+  public boolean ofAws() {
+    return OF_AWS.contains(source);
+  }
+
+  /** Whether its source sends it again every few hours for as long as it fires. */
+  public boolean repeats() {
+    return source.equals("alertmanager") || source.equals("grafana");
+  }
+
+  /** The same at another place, whose cluster is also a label. */
+  public Alert at(AlertPlace other) {
+    SortedMap<String, String> more = new TreeMap<>(labels);
+    if (!other.cluster().isEmpty()) {
+      more.putIfAbsent("cluster", other.cluster());
+    }
+    return new Alert(
+        source,
+        status,
+        severity,
+        identity,
+        episodes,
+        since,
+        other,
+        more,
+        annotations,
+        link,
+        detail);
+  }
+
+  /** What triggers see as {@code alert}. A resolved one is shown as it fired, to find its runs. */
+  public SortedMap<String, Object> asSeenByTriggers() {
+    SortedMap<String, Object> tree = Json.tree(place);
+    tree.put("source", source);
+    tree.put("status", "firing");
+    tree.put("severity", severity.word());
+    tree.put("startsAt", since.toString());
+    tree.put("labels", labels);
+    tree.put("annotations", annotations);
+    tree.put("identity", identity);
+    tree.put("fingerprint", identity);
+    tree.put("name", name());
+    tree.put("title", AlertTitle.of(source, labels, annotations));
+    tree.put("meaning", AlertMeaning.of(source, labels).word());
+    tree.put("link", link);
+    tree.put("detail", detail);
+    return tree;
+  }
+}

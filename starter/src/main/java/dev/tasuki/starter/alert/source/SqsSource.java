@@ -1,0 +1,30 @@
+package dev.tasuki.starter.alert.source;
+
+import dev.tasuki.starter.alert.sender.AlertDelivery;
+import dev.tasuki.starter.alert.sender.PostedJson;
+import java.time.Duration;
+import java.util.function.Function;
+
+/** The body of a message that a worker took from a queue. The queue's policy says who may send. */
+record SqsSource(Function<String, AlertSource> sources) implements AlertSource {
+  @Override
+  public AlertBatch read(AlertDelivery post) {
+    PostedJson message = post.json();
+    if (message.has("/TopicArn") && message.has("/Type")) {
+      return sources.apply("sns").read(post);
+    }
+    return post.settings()
+        .content()
+        .map(name -> sources.apply(name).read(post))
+        .or(() -> SnsSource.ofAws(message, "", post.received()).map(AlertBatch::of))
+        .orElseThrow(
+            () ->
+                PostedJson.unreadable(
+                    "the message is not of SNS, CloudWatch or EventBridge, and the integration names no other content"));
+  }
+
+  @Override
+  public Duration answerWithin() {
+    return Duration.ofSeconds(12);
+  }
+}

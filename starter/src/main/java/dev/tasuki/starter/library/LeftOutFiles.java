@@ -1,0 +1,61 @@
+package dev.tasuki.starter.library;
+
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.notice.Notice;
+import dev.tasuki.starter.run.Memories;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells users in chat of files that were left out since they have errors, each one once. */
+public final class LeftOutFiles implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LeftOutFiles.class);
+  private static final Duration OFTEN = Duration.ofSeconds(30);
+
+  /** Of a folder full of them, these say enough. */
+  private static final int MOST = 10;
+
+  private final Runbooks runbooks;
+  private final Memories memories;
+  private final ScheduledExecutorService looking =
+      new ScheduledThreadPoolExecutor(
+          1, Thread.ofPlatform().name("tasuki-left-out").daemon().factory());
+
+  public LeftOutFiles(Runbooks runbooks, Memories memories) {
+    this.runbooks = runbooks;
+    this.memories = memories;
+  }
+
+  /** Begins to look every now and then: a bundle may be exchanged, and Temporal may be away. */
+  public void begin() {
+    var _ = looking.scheduleWithFixedDelay(this::look, 0, OFTEN.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private void look() {
+    try {
+      runbooks.leftOut().stream().limit(MOST).forEach(this::tell);
+    } catch (RunbookException e) {
+      LOG.info(
+          "the notice about runbooks that are not loaded cannot be sent yet: {}", e.getMessage());
+    } catch (RuntimeException e) {
+      LOG.error("the notice about runbooks that are not loaded failed with an internal error", e);
+    }
+  }
+
+  private void tell(Diagnosis file) {
+    memories.tell(
+        new Notice(Notice.Kind.FILE, "", "", Optional.empty(), file.text(), "tasuki doctor"),
+        List.of("left-out", file.text()));
+  }
+
+  @Override
+  public void close() {
+    looking.shutdownNow();
+  }
+}

@@ -1,0 +1,142 @@
+package dev.tasuki.starter.library;
+
+import com.google.common.base.Suppliers;
+import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.RunbooksCheckup;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.library.BundleOrigin;
+import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runbook.parameter.ParameterValues;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.plan.HighestRisk;
+import dev.tasuki.runbook.trigger.TriggerMatcher;
+import dev.tasuki.starter.library.StartableRunbook.Fitted;
+import dev.tasuki.starter.library.StartableRunbook.TriggerMatch;
+import dev.tasuki.starter.library.StartableRunbook.Triggered;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The runbooks as they were loaded at one time. It never changes, so that who holds it, or one of
+ * its runbooks, sees nothing of a bundle that comes later.
+ *
+ * @param bundle that they come from; absent where they come from folders
+ * @param leftOut files with errors, each with what is wrong
+ */
+public record RunbookSnapshot(
+    SortedMap<String, StartableRunbook> runbooks,
+    Optional<BundleOrigin> bundle,
+    List<Diagnosis> leftOut) {
+  public RunbookSnapshot {
+    runbooks = Collections.unmodifiableSortedMap(new TreeMap<>(runbooks));
+    leftOut = List.copyOf(leftOut);
+  }
+
+  /**
+   * The runbooks of a library.
+   *
+   * @param language of what many users read at one place: of the texts of runs that begin
+   */
+  public static RunbookSnapshot of(Library library, Locale language) {
+    SortedMap<String, StartableRunbook> runbooks = new TreeMap<>();
+    library
+        .runbooks()
+        .forEach(
+            (id, checked) ->
+                runbooks.put(
+                    id,
+                    new OfLibrary(
+                        checked,
+                        Suppliers.memoize(() -> checked.definition(language.getLanguage())),
+                        Suppliers.memoize(() -> checked.pin(language.getLanguage())),
+                        library.bundle())));
+    return new RunbookSnapshot(
+        runbooks, library.bundle(), RunbooksCheckup.leftOut(library, Locale.ENGLISH));
+  }
+
+  /** Translated and pinned once: each alert asks every runbook. */
+  private record OfLibrary(
+      CheckedRunbook checked,
+      Supplier<RunbookDefinition> translated,
+      Supplier<PinnedRunbook> pinned,
+      Optional<BundleOrigin> bundle)
+      implements StartableRunbook {
+    @Override
+    public RunbookDefinition definition() {
+      return translated.get();
+    }
+
+    @Override
+    public PinnedRunbook pin() {
+      return pinned.get();
+    }
+
+    @Override
+    public ClusterRoles roles() {
+      return ClusterRoles.of(checked.calls());
+    }
+
+    @Override
+    public Optional<CheckedRunbook> source() {
+      return Optional.of(checked);
+    }
+
+    @Override
+    public String risk() {
+      return HighestRisk.of(pin()).word();
+    }
+
+    @Override
+    public SortedMap<String, Object> parameters(SortedMap<String, Object> given) {
+      ParameterValues.Checked values = ParameterValues.check(definition(), given);
+      if (!values.ok()) {
+        throw new RunbookException(
+            RunbookError.PARAMETER_INVALID,
+            values.complaints().stream()
+                .map(ParameterValues.Complaint::text)
+                .collect(Collectors.joining(". ")));
+      }
+      return values.values();
+    }
+
+    @Override
+    public Fitted fit(SortedMap<String, Object> given) {
+      SortedMap<String, Object> values = new TreeMap<>(given);
+      List<String> ignored = new ArrayList<>();
+      for (ParameterValues.Complaint complaint :
+          ParameterValues.check(definition(), given).complaints()) {
+        boolean needed =
+            definition().parameters().stream()
+                .filter(parameter -> parameter.name().equals(complaint.parameter()))
+                .allMatch(Parameter::required);
+        if (!needed) {
+          values.remove(complaint.parameter());
+          ignored.add(complaint.text());
+        }
+      }
+      return new Fitted(values, ignored);
+    }
+
+    @Override
+    public Triggered match(String source, SortedMap<String, Object> alert, boolean otherwise) {
+      TriggerMatcher.Found found = TriggerMatcher.match(definition(), source, alert, otherwise);
+      return new Triggered(
+          found.matches().stream()
+              .map(match -> new TriggerMatch(match.targetName(), match.parameters(), match.start()))
+              .toList(),
+          found.failures());
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package dev.tasuki.starter.library;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.runbook.library.BundleOrigin;
+import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.ShortList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The runbooks that can be started. */
+public interface Runbooks {
+  /** Whether they have been read; until then the other methods wait. */
+  boolean loaded();
+
+  /** All of them, by id. */
+  List<StartableRunbook> all();
+
+  Optional<StartableRunbook> find(String id);
+
+  /** The reviewed bundle in force; absent while loading, or where runbooks come from folders. */
+  default Optional<BundleOrigin> bundleInForce() {
+    return Optional.empty();
+  }
+
+  /** Tells one listener of the bundle in force, and of each that replaces it. */
+  default void onBundle(Consumer<BundleOrigin> listener) {}
+
+  /** Why the bundle that lies there now is not the one in force; absent if it is. */
+  default Optional<String> bundleRefused() {
+    return Optional.empty();
+  }
+
+  /** Files with errors, which are not loaded, each with what is wrong; none while loading. */
+  default List<Diagnosis> leftOut() {
+    return List.of();
+  }
+
+  /**
+   * The runbook of an id.
+   *
+   * @throws RunbookException {@code RUNBOOK_UNKNOWN}
+   */
+  default StartableRunbook get(String id) {
+    return find(id)
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.RUNBOOK_UNKNOWN,
+                    "no runbook \""
+                        + Bounded.line(id, 100)
+                        + "\" is loaded; tasuki runbooks lists those that are"
+                        + leftOutInWords()));
+  }
+
+  private String leftOutInWords() {
+    String files =
+        String.join(". ", ShortList.of(leftOut().stream().map(Diagnosis::text).toList(), 3));
+    return files.isEmpty() ? "" : ". " + files;
+  }
+}

@@ -1,0 +1,90 @@
+package dev.tasuki.starter.library;
+
+import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.TriggerStart;
+import dev.tasuki.runbook.library.BundleOrigin;
+import dev.tasuki.runbook.parameter.ParameterValues;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** A checked runbook, with what it takes to start it. */
+public interface StartableRunbook {
+  RunbookDefinition definition();
+
+  PinnedRunbook pin();
+
+  /** With its texts in every language; absent where it comes from no library. */
+  default Optional<CheckedRunbook> source() {
+    return Optional.empty();
+  }
+
+  /** The reviewed bundle it was loaded with, also where it is a shipped one behind the bundle. */
+  default Optional<BundleOrigin> bundle() {
+    return Optional.empty();
+  }
+
+  /** The highest risk of its actions, as a word. */
+  String risk();
+
+  /** The rights that it needs in a cluster. */
+  default ClusterRoles roles() {
+    return ClusterRoles.of(List.of());
+  }
+
+  /**
+   * Checked and complete parameters.
+   *
+   * @throws dev.tasuki.problem.RunbookException {@code PARAMETER_INVALID} with all complaints
+   */
+  SortedMap<String, Object> parameters(SortedMap<String, Object> given);
+
+  /** The values under the present names of their parameters; not checked. */
+  default SortedMap<String, Object> renamed(SortedMap<String, Object> given) {
+    return ParameterValues.renamed(definition().parameters(), given);
+  }
+
+  /**
+   * Given values without those that an optional parameter cannot take: nobody is there who could
+   * type them again, and it has a default.
+   */
+  default Fitted fit(SortedMap<String, Object> given) {
+    return new Fitted(given, List.of());
+  }
+
+  /**
+   * What its triggers make of an alert, each by itself.
+   *
+   * @param otherwise asks those that take what starts nothing else, instead of the others
+   */
+  Triggered match(String source, SortedMap<String, Object> alert, boolean otherwise);
+
+  /**
+   * Values that are to be checked as {@link #parameters} does.
+   *
+   * @param ignored why the others were left out, one sentence for each
+   */
+  record Fitted(SortedMap<String, Object> values, List<String> ignored) {
+    public Fitted {
+      ignored = List.copyOf(ignored);
+    }
+  }
+
+  /**
+   * What triggers make of an alert.
+   *
+   * @param failures why triggers that fit start nothing
+   */
+  record Triggered(List<TriggerMatch> matches, List<String> failures) {
+    public Triggered {
+      matches = List.copyOf(matches);
+      failures = List.copyOf(failures);
+    }
+  }
+
+  /** One trigger that fits: the target's name is empty for a runbook without a target. */
+  record TriggerMatch(String target, SortedMap<String, Object> parameters, TriggerStart start) {}
+}

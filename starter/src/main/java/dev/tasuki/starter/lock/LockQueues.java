@@ -1,0 +1,37 @@
+package dev.tasuki.starter.lock;
+
+import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.workflows.lock.LockClaim;
+import dev.tasuki.workflows.lock.LockWorkflow;
+import io.temporal.client.WorkflowExecutionMetadata;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Which runs wait for a lock that another one has. */
+public final class LockQueues {
+  /** So many locks are asked, each of which needs a worker. */
+  private static final int MOST = 50;
+
+  private LockQueues() {}
+
+  /**
+   * The key of the lock by the id of each run that waits for one.
+   *
+   * @throws dev.tasuki.problem.RunbookException {@code NO_WORKER}, {@code TEMPORAL_UNREACHABLE}
+   */
+  public static SortedMap<String, String> of(TemporalRuns temporal) {
+    SortedMap<String, String> queues = new TreeMap<>();
+    temporal.list(RunLocks.OPEN, RunLocks.COUNTED).stream()
+        .filter(lock -> RunLocks.memo(lock).waiting() > 0)
+        .limit(MOST)
+        .map(WorkflowExecutionMetadata::getExecution)
+        .map(lock -> temporal.lock(LockWorkflow.keyOf(lock.getWorkflowId())))
+        .forEach(
+            lock -> {
+              for (LockClaim claim : lock.queue()) {
+                queues.put(claim.run().workflowId(), lock.key());
+              }
+            });
+    return queues;
+  }
+}

@@ -1,0 +1,238 @@
+package dev.tasuki.starter.lock;
+
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.LockSummary;
+import dev.tasuki.protocol.api.LockSummary.Standing;
+import dev.tasuki.protocol.api.TakeRequest;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.TakeRecord;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.starter.run.listing.Overview;
+import dev.tasuki.starter.run.listing.RunFilter;
+import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.lock.LockClaim;
+import dev.tasuki.workflows.lock.LockMemo;
+import dev.tasuki.workflows.lock.LockState;
+import dev.tasuki.workflows.lock.LockWorkflow;
+import dev.tasuki.workflows.run.RunOperations;
+import io.temporal.client.WorkflowExecutionMetadata;
+import io.temporal.common.converter.DataConverterException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Who has which lock, who waits for it, and how one is taken from a run that waits for responders.
+ */
+public final class RunLocks {
+  private static final Logger LOG = LoggerFactory.getLogger(RunLocks.class);
+  private static final int LISTED = 100;
+  static final int COUNTED = 2_000;
+  private static final int NOW = 300;
+  static final String OPEN =
+      "WorkflowType = '" + LockWorkflow.TYPE + "' AND ExecutionStatus = 'Running'";
+
+  private final TemporalRuns temporal;
+  private final Signer signer;
+  private final Allowances allowances;
+  private final Audit audit;
+  private final Clock clock;
+
+  public RunLocks(
+      TemporalRuns temporal, Signer signer, Allowances allowances, Audit audit, Clock clock) {
+    this.temporal = temporal;
+    this.signer = signer;
+    this.allowances = allowances;
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  /**
+   * Some locks.
+   *
+   * @param more how many come after them
+   */
+  public record Page(List<LockSummary> locks, int more) {
+    public Page {
+      locks = List.copyOf(locks);
+    }
+  }
+
+  /**
+   * The locks that somebody has or waits for, by key.
+   *
+   * @param page from 1 on, of {@value #LISTED} locks each
+   * @throws RunbookException {@code USAGE_WRONG}, {@code NO_WORKER}, {@code TEMPORAL_UNREACHABLE}
+   */
+  public Page list(int page) {
+    long before = (RunFilter.page(page) - 1L) * LISTED;
+    List<String> keys =
+        temporal.list(OPEN, Integer.MAX_VALUE).stream()
+            .map(lock -> LockWorkflow.keyOf(lock.getExecution().getWorkflowId()))
+            .distinct()
+            .sorted()
+            .toList();
+    List<LockSummary> locks =
+        keys.stream()
+            .skip(before)
+            .limit(LISTED)
+            .map(temporal::lock)
+            .filter(state -> !state.equals(LockState.free(state.key())))
+            .map(this::summary)
+            .toList();
+    return new Page(locks, (int) Math.max(0, keys.size() - before - LISTED));
+  }
+
+  /** How all of them stand, as far as visibility knows it; no worker is asked. */
+  public Overview.Locks overview() {
+    long held = 0;
+    long waiting = 0;
+    Optional<Instant> oldest = Optional.empty();
+    for (WorkflowExecutionMetadata lock : temporal.list(OPEN, COUNTED)) {
+      LockMemo stands = memo(lock);
+      waiting += stands.waiting();
+      if (stands.since().isPresent()) {
+        held++;
+        oldest = oldest.filter(since -> since.isBefore(stands.since().get())).or(stands::since);
+      }
+    }
+    return new Overview.Locks(held, waiting, oldest);
+  }
+
+  static LockMemo memo(WorkflowExecutionMetadata lock) {
+    LockMemo never = new LockMemo(Optional.of(lock.getStartTime()), 0);
+    try {
+      return Optional.ofNullable(
+              lock.<LockMemo>getMemo(LockMemo.KEY, LockMemo.class, LockMemo.class))
+          .orElse(never);
+    } catch (DataConverterException | RunbookException e) {
+      // Whoever writes to the namespace may have written it.
+      LOG.warn("how {} stands cannot be read", lock.getExecution().getWorkflowId());
+      return never;
+    }
+  }
+
+  private LockSummary summary(LockState state) {
+    return new LockSummary(
+        state.key(),
+        state.holder().map(holder -> standing(holder, now(holder.run().workflowId()))),
+        state.sharers().stream().map(claim -> standing(claim, Text.EMPTY)).toList(),
+        state.queue().stream().map(claim -> standing(claim, Text.EMPTY)).toList(),
+        state.settled());
+  }
+
+  private static Standing standing(LockClaim claim, Text now) {
+    return new Standing(
+        claim.run().workflowId(), claim.run().runbook(), claim.since(), now.english(), now);
+  }
+
+  private Text now(String run) {
+    try {
+      return temporal.view(run).nowText().oneLine().cut(NOW);
+    } catch (RunbookException e) {
+      return Text.join(": ", e.error().id(), e.text().oneLine().cut(NOW));
+    }
+  }
+
+  /**
+   * Takes a lock from a run that waits for responders; the next one in the queue has it then. The
+   * run itself judges whether it waits.
+   *
+   * @throws RunbookException {@code LOCK_KEPT} where nobody has it or waits for it, or its run does
+   *     not wait; {@code REASON_MISSING}, {@code NOT_ALLOWED}, {@code NO_WORKER}
+   */
+  public Answer take(Person person, TakeRequest request) {
+    try {
+      Decisions.checkClick(request.clickId());
+      LockState state = temporal.lock(request.key());
+      LockClaim holder =
+          state
+              .holder()
+              .orElseThrow(
+                  () ->
+                      kept(
+                          "no run has the lock \""
+                              + Bounded.line(request.key(), 200)
+                              + "\"; tasuki locks lists those that some run has"));
+      String run = holder.run().workflowId();
+      TemporalRuns.Known known = temporal.known(run);
+      if (known.hiddenFrom(person)) {
+        throw kept("a run that you may not view has it");
+      }
+      allowances.check(person, Verb.COMMAND, known.runbook(), known.environment());
+      if (state.queue().isEmpty()) {
+        throw kept("nobody waits for it; it stays with " + run);
+      }
+      if (!state.sharers().isEmpty()) {
+        throw kept(
+            state.sharers().getFirst().run().workflowId()
+                + " works under it, and "
+                + run
+                + " waits for that run");
+      }
+      TakeRecord record =
+          new TakeRecord(
+              request.key(),
+              run,
+              holder.run().firstRunId(),
+              person,
+              Decisions.reason(request.reason()),
+              request.clickId(),
+              clock.instant().truncatedTo(ChronoUnit.MILLIS));
+      return temporal.update(
+          run, RunOperations.GIVE_UP_LOCK, request.clickId(), signer.sign(record));
+    } catch (RunbookException e) {
+      audit.refused("take", person.name(), request.key(), e);
+      throw e;
+    }
+  }
+
+  private static RunbookException kept(String why) {
+    return new RunbookException(RunbookError.LOCK_KEPT, why);
+  }
+
+  /** The view, with the places in the queue as they are now; as it was where no lock answers. */
+  public static RunView live(RunView view, TemporalRuns temporal) {
+    if (view.locks().stream().allMatch(RunView.Lock::held)) {
+      return view;
+    }
+    List<RunView.Lock> locks = new ArrayList<>();
+    for (RunView.Lock lock : view.locks()) {
+      locks.add(lock.held() ? lock : asked(lock, view, temporal));
+    }
+    return view.withLocks(locks);
+  }
+
+  private static RunView.Lock asked(RunView.Lock lock, RunView view, TemporalRuns temporal) {
+    try {
+      LockState state = temporal.lock(lock.key());
+      int place = 0;
+      for (LockClaim claim : state.queue()) {
+        place++;
+        if (claim.run().firstRunId().equals(view.firstRunId())) {
+          Optional<String> holder = state.holder().map(LockClaim::shownId);
+          return new RunView.Lock(
+              lock.key(), false, lock.owner(), lock.since(), holder.or(lock::holder), place);
+        }
+      }
+      return lock;
+    } catch (RunbookException e) {
+      // What the run itself has heard is shown; it was true when it asked.
+      return lock;
+    }
+  }
+}

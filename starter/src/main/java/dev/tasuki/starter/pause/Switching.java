@@ -1,0 +1,195 @@
+package dev.tasuki.starter.pause;
+
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.incidents.model.RestrictedIds;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.protocol.api.SwitchesAnswer;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runs.pause.Switchboard;
+import dev.tasuki.runs.signature.Signer;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.starter.audit.Audit;
+import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.run.ConfiguredTargets;
+import dev.tasuki.starter.run.RunIds;
+import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.starter.run.listing.RunIndex;
+import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.workflows.pause.SwitchesWorkflow;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Pauses and resumes: whoever may start something may stop it too. */
+public final class Switching {
+  private static final Logger LOG = LoggerFactory.getLogger(Switching.class);
+  private final TemporalSwitches switches;
+  private final Freezing freezing;
+  private final TemporalRuns temporal;
+  private final RunIndex index;
+  private final ConfiguredTargets targets;
+  private final Signer signer;
+  private final Allowances allowances;
+  private final StopRights rights;
+  private final Audit audit;
+  private final Clock clock;
+
+  public Switching(
+      TemporalSwitches switches,
+      Freezing freezing,
+      TemporalRuns temporal,
+      RunIndex index,
+      ConfiguredTargets targets,
+      Signer signer,
+      Allowances allowances,
+      Audit audit,
+      Clock clock) {
+    this.switches = switches;
+    this.freezing = freezing;
+    this.temporal = temporal;
+    this.index = index;
+    this.targets = targets;
+    this.signer = signer;
+    this.allowances = allowances;
+    this.rights = freezing.rights();
+    this.audit = audit;
+    this.clock = clock;
+  }
+
+  /** What is paused. */
+  public SwitchesAnswer shown() {
+    Switchboard board = switches.board();
+    return new SwitchesAnswer(board.lost(), board.paused(), freezing.shown(board.freezes()));
+  }
+
+  /**
+   * Pauses or resumes.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}; what the record of switches refuses, in its words
+   */
+  public Answer turn(Person person, SwitchRequest request) {
+    try {
+      Decisions.checkClick(request.clickId());
+      boolean pause = pauses(request.action());
+      SwitchRecord order = order(person, request, pause);
+      switches.ready();
+      Answer answer =
+          temporal.update(
+              SwitchesWorkflow.ID, SwitchesWorkflow.SWITCH, order.clickId(), signer.sign(order));
+      if (!pause && order.scope() == SwitchScope.EVERYTHING) {
+        // Those that waited with a record that was lost would hear of nothing.
+        index.paused().forEach(this::wake);
+      }
+      return answer;
+    } catch (RunbookException e) {
+      audit.refused("switch", person.name(), Bounded.line(request.toString(), 200), e);
+      throw e;
+    }
+  }
+
+  private void wake(String run) {
+    try {
+      temporal.signal(run, SwitchesWorkflow.LIFTED);
+    } catch (RunbookException e) {
+      LOG.info("{} was not told that it goes on: {}", run, e.getMessage());
+    }
+  }
+
+  private static boolean pauses(String action) {
+    return switch (action) {
+      case "pause" -> true;
+      case "resume" -> false;
+      default ->
+          throw new RunbookException(
+              RunbookError.USAGE_WRONG,
+              "\"action\" is \"" + Bounded.line(action, 60) + "\"; expected pause or resume");
+    };
+  }
+
+  private SwitchRecord order(Person person, SwitchRequest request, boolean pause) {
+    int named =
+        (request.run().isPresent() ? 1 : 0)
+            + (request.target().isPresent() ? 1 : 0)
+            + (request.everything() ? 1 : 0);
+    if (named != 1) {
+      throw new RunbookException(
+          RunbookError.USAGE_WRONG,
+          "name what is to be paused or resumed: one of run, target and everything");
+    }
+    if (!pause && request.run().filter(this::pausedAndGone).isPresent()) {
+      String run = request.run().get();
+      rights.check(person, List.of(run.split(":", -1)[1]), List.of());
+      return order(SwitchScope.RUN, run, person, request, false);
+    }
+    if (request.run().isPresent()) {
+      String run = index.find(request.run().get(), one -> one.visibleTo(person, allowances));
+      checkRun(person, run, pause);
+      return order(SwitchScope.RUN, run, person, request, pause);
+    }
+    if (request.target().isPresent()) {
+      String name = request.target().get();
+      checkTarget(person, name, pause);
+      return order(SwitchScope.TARGET, name, person, request, pause);
+    }
+    if (pause) {
+      rights.checkPauseOfEverything(person);
+    } else {
+      rights.check(person, List.of(), List.of());
+    }
+    return order(SwitchScope.EVERYTHING, "", person, request, pause);
+  }
+
+  private SwitchRecord order(
+      SwitchScope scope, String name, Person person, SwitchRequest request, boolean pause) {
+    return new SwitchRecord(
+        scope,
+        name,
+        pause,
+        person,
+        Decisions.reason(request.reason()),
+        request.clickId(),
+        clock.instant().truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  /** A pause outlives its run: past retention, or after a lost database. */
+  private boolean pausedAndGone(String run) {
+    return RunIds.isWhole(run)
+        && temporal.presence(run) == Runs.Presence.NONE
+        && !RestrictedIds.areIn(run)
+        && switches.board().pause(SwitchScope.RUN, run).isPresent();
+  }
+
+  private void checkRun(Person person, String run, boolean pause) {
+    TemporalRuns.Known known = temporal.known(person, run);
+    boolean reads =
+        known.mode().filter(mode -> !mode.equals(Mode.EXECUTE.word())).flatMap(Verb::of).stream()
+            .anyMatch(verb -> allowances.may(person, verb, known.runbook(), known.environment()));
+    if (!reads) {
+      allowances.check(person, Verb.EXECUTE, known.runbook(), known.environment());
+    }
+    if (pause && !known.open()) {
+      throw new RunbookException(
+          RunbookError.QUESTION_CLOSED,
+          "the run is over; tasuki show " + run + " says how it ended");
+    }
+  }
+
+  private void checkTarget(Person person, String name, boolean pause) {
+    if (pause && targets.named(name).isEmpty()) {
+      throw new RunbookException(
+          RunbookError.PARAMETER_INVALID,
+          "no cluster or account \"%s\" is configured; expected one of: %s"
+              .formatted(Bounded.line(name, 100), targets.names()));
+    }
+    rights.check(person, List.of(name), List.of());
+  }
+}

@@ -1,0 +1,176 @@
+package dev.tasuki.starter.plan;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.PlanAnswer.Question;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.protocol.policy.GatePolicies;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.Gate;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.outline.AnswerUse;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.plan.PlannedSteps;
+import dev.tasuki.starter.run.ConfiguredTargets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Says of the gates of a runbook who may pass them, by the policy that the worker asks too. */
+public final class PlannedGates {
+  private final TasukiConfiguration configuration;
+  private final GatePolicies policies;
+  private final ConfiguredTargets targets;
+
+  public PlannedGates(TasukiConfiguration configuration, ConfiguredTargets targets) {
+    this.configuration = configuration;
+    this.policies = new GatePolicies(configuration);
+    this.targets = targets;
+  }
+
+  /**
+   * The gates in the order of the file.
+   *
+   * @param requester who asks for the run, and therefore approves none of them
+   */
+  public List<Question> of(
+      PinnedRunbook runbook, Target place, String requester, Function<Template, String> shown) {
+    return of(runbook, place, requester, Optional.empty(), shown);
+  }
+
+  /** The same in an incident of this severity. */
+  public List<Question> of(
+      PinnedRunbook runbook,
+      Target place,
+      String requester,
+      Optional<String> severity,
+      Function<Template, String> shown) {
+    List<Question> questions = new ArrayList<>();
+    List<PlacedStep> placedSteps = Outline.of(runbook.definition()).placedSteps();
+    for (PlacedStep placed : placedSteps) {
+      placed
+          .step()
+          .gate()
+          .ifPresent(
+              gate ->
+                  questions.add(
+                      question(
+                          runbook,
+                          place,
+                          requester,
+                          severity,
+                          shown,
+                          placed,
+                          gate,
+                          risk(runbook, placedSteps, placed))));
+    }
+    return questions;
+  }
+
+  /** As a run weighs it: the highest of the changes that this gate and no nearer one covers. */
+  private static Risk risk(PinnedRunbook runbook, List<PlacedStep> placedSteps, PlacedStep gate) {
+    return Stream.concat(
+            Stream.of(Risk.REVERSIBLE),
+            placedSteps.stream()
+                .filter(placed -> !placed.unwinding() && placed.gated().equals(Optional.of(gate)))
+                .flatMap(placed -> action(placed).stream())
+                .map(
+                    action ->
+                        PlannedSteps.risk(action, runbook.facts(action.action(), action.with()))))
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  private static Optional<Step.Action> action(PlacedStep placed) {
+    return placed.step() instanceof Step.Action action ? Optional.of(action) : Optional.empty();
+  }
+
+  private Question question(
+      PinnedRunbook runbook,
+      Target place,
+      String requester,
+      Optional<String> severity,
+      Function<Template, String> shown,
+      PlacedStep placed,
+      Gate gate,
+      Risk risk) {
+    Optional<String> written =
+        placed.outwards().stream()
+            .flatMap(around -> around.step().cover().target().stream())
+            .findFirst()
+            .map(shown);
+    Optional<Target> target = written.isEmpty() ? Optional.of(place) : targets.named(written.get());
+    String where = written.orElse(place.name());
+    if (target.isEmpty()) {
+      return nobody(
+          placed, shown.apply(gate.ask()), risk, where, "its target is known only when it runs");
+    }
+    try {
+      GatePolicy policy =
+          policies.of(
+              new GateRequest(
+                  runbook.definition().id(),
+                  placed.step().name(),
+                  risk,
+                  target.get(),
+                  gate.approvers(),
+                  severity));
+      return new Question(
+          placed.step().name(),
+          shown.apply(gate.ask()),
+          risk.word(),
+          where,
+          policy.approvals(),
+          people(policy, requester),
+          Optional.of(
+              gate.expires()
+                  .filter(own -> own.compareTo(policy.expires()) < 0)
+                  .orElse(policy.expires())),
+          AnswerUse.forms(Outline.of(runbook.definition())),
+          Optional.empty());
+    } catch (RunbookException e) {
+      return nobody(
+          placed,
+          shown.apply(gate.ask()),
+          risk,
+          where,
+          Optional.ofNullable(e.getMessage()).orElse(e.error().id()));
+    }
+  }
+
+  private static Question nobody(
+      PlacedStep placed, String ask, Risk risk, String where, String why) {
+    return new Question(
+        placed.step().name(),
+        ask,
+        risk.word(),
+        where,
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        List.of(),
+        Optional.of(why));
+  }
+
+  private List<String> people(GatePolicy policy, String requester) {
+    return policy.approvals().stream()
+        .flatMap(List::stream)
+        .distinct()
+        .flatMap(group -> Stream.ofNullable(configuration.people().groups().get(group)))
+        .map(group -> configuration.people().listedIn(group, Instant.now()))
+        .flatMap(List::stream)
+        .filter(member -> !member.equals(requester))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+}

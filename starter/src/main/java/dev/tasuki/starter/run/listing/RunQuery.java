@@ -1,0 +1,137 @@
+package dev.tasuki.starter.run.listing;
+
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.workflows.breaker.BreakerWorkflow;
+import dev.tasuki.workflows.incident.IncidentRegister;
+import dev.tasuki.workflows.incident.IncidentWorkflow;
+import dev.tasuki.workflows.lock.LockWorkflow;
+import dev.tasuki.workflows.memory.MemoryWorkflow;
+import dev.tasuki.workflows.namespace.NamespaceAttributes;
+import dev.tasuki.workflows.pause.SwitchesWorkflow;
+import dev.tasuki.workflows.review.ReviewWorkflow;
+import dev.tasuki.workflows.run.RunAttributes;
+import dev.tasuki.workflows.run.RunTags;
+import dev.tasuki.workflows.run.TaskQueues;
+import dev.tasuki.workflows.run.memo.RunMemo;
+import dev.tasuki.workflows.run.slack.ChoicesWorkflow;
+import dev.tasuki.workflows.run.slack.FinalUpdateWorkflow;
+import dev.tasuki.workflows.targetcount.TargetCountWorkflow;
+import io.temporal.common.SearchAttributeKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An question to Temporal's visibility about runs, which names only attributes that the namespace
+ * has. What it finds may be too much: a run that has none of them says in its memo what it is.
+ */
+public record RunQuery(NamespaceAttributes found, String text) {
+  /** All runs; one that went on in a new execution is that one. */
+  public static RunQuery of(NamespaceAttributes found) {
+    String others =
+        Stream.of(
+                LockWorkflow.TYPE,
+                FinalUpdateWorkflow.TYPE,
+                ChoicesWorkflow.TYPE,
+                ReviewWorkflow.TYPE,
+                BreakerWorkflow.TYPE,
+                SwitchesWorkflow.TYPE,
+                MemoryWorkflow.TYPE,
+                IncidentWorkflow.TYPE,
+                IncidentRegister.TYPE,
+                TargetCountWorkflow.TYPE)
+            .collect(Collectors.joining("', '", "('", "')"));
+    return new RunQuery(
+        found,
+        "TaskQueue = '"
+            + TaskQueues.DEFAULT
+            + "' AND WorkflowType NOT IN "
+            + others
+            + " AND ExecutionStatus != 'ContinuedAsNew'");
+  }
+
+  /** Those that may be meant; what is found has still to be looked at. */
+  RunQuery of(RunFilter filter) {
+    RunQuery some = filter.state().map(this::in).orElse(this);
+    some = filter.target().map(some::on).orElse(some);
+    some = filter.person().map(some::by).orElse(some);
+    // Temporal knows when the last execution of a run began, which is never before the run.
+    some = filter.since().map(at -> "StartTime >= '" + at + "'").map(some::and).orElse(some);
+    return filter
+        .until()
+        .map(at -> "(StartTime <= '" + at + "' OR ExecutionStatus = 'Running')")
+        .map(some::and)
+        .orElse(some);
+  }
+
+  public RunQuery open() {
+    return and("ExecutionStatus = 'Running'");
+  }
+
+  public RunQuery in(RunState state) {
+    if (state.ended() && !state.outcome()) {
+      // No attribute says these: the run had no time to write one.
+      return and(
+          state == RunState.TERMINATED
+              ? "ExecutionStatus = 'Terminated'"
+              : "ExecutionStatus = 'TimedOut'");
+    }
+    return perhaps(RunTags.tag(state), RunAttributes.RUN_STATE, state.word());
+  }
+
+  /** Those that an attribute says to be in it; absent where the namespace has none that does. */
+  Optional<RunQuery> surelyIn(RunState state) {
+    List<String> saying = saying(RunTags.tag(state), RunAttributes.RUN_STATE, state.word());
+    return saying.isEmpty()
+        ? Optional.empty()
+        : Optional.of(and("(" + String.join(" OR ", saying) + ")"));
+  }
+
+  /**
+   * Those on a place.
+   *
+   * @param target without quotation marks
+   */
+  RunQuery on(String target) {
+    return perhaps(RunTags.tag(RunMemo.TARGET, target), RunAttributes.TARGET, target);
+  }
+
+  /**
+   * Those that somebody asked for.
+   *
+   * @param person without quotation marks
+   */
+  private RunQuery by(String person) {
+    return perhaps(RunTags.tag(RunMemo.REQUESTER, person), RunAttributes.REQUESTER, person);
+  }
+
+  private List<String> saying(String tag, SearchAttributeKey<String> former, String value) {
+    List<String> saying = new ArrayList<>();
+    if (found.has(RunTags.KEY)) {
+      saying.add(RunTags.KEY.getName() + " = '" + tag + "'");
+    }
+    if (found.has(former)) {
+      saying.add(former.getName() + " = '" + value + "'");
+    }
+    return saying;
+  }
+
+  /** Those that say so, and those that say nothing. */
+  private RunQuery perhaps(String tag, SearchAttributeKey<String> former, String value) {
+    List<String> saying = saying(tag, former, value);
+    String silent =
+        Stream.of(RunTags.KEY, former)
+            .filter(found::has)
+            .map(key -> key.getName() + " IS NULL")
+            .collect(Collectors.joining(" AND "));
+    return saying.isEmpty()
+        ? this
+        : and("(" + String.join(" OR ", saying) + " OR (" + silent + "))");
+  }
+
+  private RunQuery and(String condition) {
+    return new RunQuery(found, text + " AND " + condition);
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Who sent a post of alerts: tokens and signatures, on the raw bytes. Enter by {@link
- * dev.tasuki.starter.sender.Integrations}.
- */
-@NullMarked
-package dev.tasuki.starter.sender;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * One class for each source of alerts: it reads a post into {@link
- * dev.tasuki.starter.source.Alert}s. Enter by {@link dev.tasuki.starter.source.AlertSources}.
- * Nothing here knows runs or Temporal.
- */
-@NullMarked
-package dev.tasuki.starter.source;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,124 @@
+package dev.tasuki.starter.alert.source;
+
+import static dev.tasuki.starter.alert.source.SamplePosts.alert;
+import static dev.tasuki.starter.alert.source.SamplePosts.sample;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.values.json.Json;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Events of Config, Cost Anomaly Detection and EKS, in the shapes that AWS documents. */
+final class AwsEventsTest {
+  private static final String COMPLIANCE =
+      """
+      {"messageType": "ComplianceChangeNotification", "awsAccountId": "222222222222",
+       "awsRegion": "ap-northeast-1", "configRuleName": "no-open-ssh",
+       "resourceType": "AWS::EC2::SecurityGroup", "resourceId": "sg-1",
+       "newEvaluationResult": {"complianceType": "NON_COMPLIANT", "annotation": null,
+                               "resultRecordedTime": "2026-11-22T11:58:00.250Z"}}
+      """;
+  private static final String ANOMALY =
+      """
+      {"accountId": "123456789012", "anomalyId": "a-1", "dimensionalValue": "Amazon EC2",
+       "monitorArn": "arn:aws:ce::123456789012:anomalymonitor/m-1", "impact": {"totalImpact": 420.5},
+       "anomalyDetailsLink": "https://console.aws.amazon.com/cost-management/home#/a-1"}
+      """;
+
+  private static Alert event(String source, String type, String id, String detail) {
+    ObjectNode event = Json.read(sample("eventbridge"), ObjectNode.class);
+    event.put("source", source).put("detail-type", type).put("id", id);
+    event.putArray("resources").add("shop/web");
+    event.set("detail", Json.read(detail, ObjectNode.class));
+    return alert("eventbridge", event.toString());
+  }
+
+  private static Alert published(String message) {
+    return alert(
+        "sns", Json.read(sample("sns"), ObjectNode.class).put("Message", message).toString());
+  }
+
+  @Test
+  void aBrokenRuleIsTheSameOnEachWayAndInTheAccountOfItsResource() {
+    Alert alert = event("aws.config", "Config Rules Compliance Change", "1", COMPLIANCE);
+
+    assertThat(List.of(published(COMPLIANCE), alert("sqs", COMPLIANCE))).containsOnly(alert);
+    assertThat(alert.status()).isEqualTo(Alert.Status.FIRING);
+    assertThat(alert.place())
+        .extracting("account", "region")
+        .containsExactly("222222222222", "ap-northeast-1");
+    assertThat(alert.labels())
+        .containsEntry("rule", "no-open-ssh")
+        .containsEntry("resourceId", "sg-1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NON_COMPLIANT, COMPLIANT, RESOLVED, true",
+    "NON_COMPLIANT, NOT_APPLICABLE, RESOLVED, true",
+    "NON_COMPLIANT, INSUFFICIENT_DATA, IGNORED, true",
+    "sg-1, sg-2, FIRING, false",
+    "no-open-ssh, no-open-rdp, FIRING, false"
+  })
+  void onlyABrokenRuleFires(String from, String to, Alert.Status status, boolean same) {
+    Alert changed = published(COMPLIANCE.replace(from, to));
+
+    assertThat(changed.status()).isEqualTo(status);
+    assertThat(changed.identity().equals(published(COMPLIANCE).identity())).isEqualTo(same);
+  }
+
+  @Test
+  void aRuleThatIsBrokenAgainIsANewFailure() {
+    assertThat(published(COMPLIANCE.replace("11:58", "11:59")).episodes())
+        .doesNotContainAnyElementsOf(published(COMPLIANCE).episodes());
+  }
+
+  @Test
+  void anAnomalyIsOneFailureOnEachWayWhileItGrows() {
+    Alert alert = published(ANOMALY);
+    Alert grown =
+        event(
+            "aws.ce",
+            "Anomaly Detected",
+            "2",
+            ANOMALY.replace("420.5", "900").replace("dimensional", "dimension"));
+
+    assertThat(List.of(grown, alert("sqs", ANOMALY)))
+        .usingRecursiveFieldByFieldElementComparatorOnFields(
+            "source", "identity", "episodes", "labels", "link")
+        .containsOnly(alert);
+    assertThat(alert.name()).isEqualTo("Anomaly Detected");
+    assertThat(alert.summary()).isEqualTo("Amazon EC2 +420.5 USD");
+    assertThat(grown.summary()).isEqualTo("Amazon EC2 +900 USD");
+  }
+
+  @Test
+  void aPodThatFargateWillEndIsNamedWithItsCluster() {
+    Alert alert =
+        event(
+            "aws.eks",
+            "EKS Fargate Pod Scheduled Termination",
+            "1",
+            """
+            {"clusterName": "shop", "podName": "web-1", "podNamespace": "front",
+             "evictErrorMessage": "Its budget allows no eviction"}
+            """);
+
+    assertThat(alert.place().cluster())
+        .isEqualTo("arn:aws:eks:eu-west-1:123456789012:cluster/shop");
+    assertThat(alert.labels()).containsEntry("namespace", "front").containsEntry("pod", "web-1");
+    assertThat(alert.summary()).isEqualTo("Its budget allows no eviction");
+  }
+
+  @Test
+  void copiesOfAnEventOfEksAreOneFailure() {
+    String type = "EKS Managed Update Failed";
+    String first = event("aws.eks", type, "1", "{\"eventId\": \"e\"}").identity();
+
+    assertThat(event("aws.eks", type, "2", "{\"eventId\": \"e\"}").identity()).isEqualTo(first);
+    assertThat(event("aws.eks", type, "1", "{\"eventId\": \"f\"}").identity()).isNotEqualTo(first);
+  }
+}

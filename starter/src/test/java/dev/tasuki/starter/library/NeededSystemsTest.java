@@ -1,0 +1,83 @@
+package dev.tasuki.starter.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.check.FilesChecker;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.starter.run.ConfiguredTargets;
+import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.yaml.SourceText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class NeededSystemsTest {
+  private static final String HEAD = "title: Care\ncategory: pod\nowner: '@sre'\ntarget: none\n";
+
+  @TempDir Path folder;
+
+  private void start(String step, Mode mode) throws IOException {
+    List<SourceText> files =
+        List.of(
+            new SourceText(
+                "care.yaml", "runbook: care\n" + HEAD + "steps: [ { id: one, " + step + " } ]"),
+            new SourceText(
+                "inner.yaml",
+                "runbook: inner\n" + HEAD + "steps: [ { id: deep, action: alert.state } ]"));
+    FilesChecker.Checked checked = FilesChecker.check(List.of(files), StandardCatalogue.get());
+    PinnedRunbook runbook =
+        Optional.ofNullable(checked.runbooks().get("care"))
+            .orElseThrow(() -> new AssertionError(checked.problems()))
+            .pin();
+    Path file =
+        Files.writeString(
+            folder.resolve("tasuki.yml"),
+            "systems: { hub: { kind: github, token: 'env:A', projects: { ops: acme/ops } } }");
+    new ConfiguredTargets(
+            ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow())
+        .checkSystems(runbook, Target.none(), mode);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "action: ticket.find, with: { project: other }",
+        "action: pager.get, with: { key: k, system: '${run.id}' }",
+        "run: inner",
+        "action: mail.send, with: { to: [aiko], subject: a, body: b }",
+        "action: phone.call, with: { person: aiko, message: a }",
+        "action: service.describe, with: { name: shop }",
+        "steps: [ { wait: 1s } ], finally: [ { id: last, action: alertmanager.unsilence, with: { key: k } } ]",
+        "action: ticket.update, with: { id: A-1 }, undo: [ { id: back, action: alertmanager.unsilence, with: { key: k } } ]"
+      })
+  void aRunThatWouldMissASystemMayOnlyDiagnose(String step) throws IOException {
+    start(step, Mode.DIAGNOSE);
+    String message = String.valueOf(catchThrowable(() -> start(step, Mode.EXECUTE)).getMessage());
+    assertThat(message).startsWith("nothing was started").endsWith("add one under systems");
+    assertThat(Sentences.in(message, Locale.JAPANESE)).contains("開始していません", "systems に追加");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "action: ticket.find, with: { project: ops }",
+        "action: ticket.find, with: { project: '${run.id}' }",
+        "action: alert.state, on-failure: continue"
+      })
+  void aRunStartsIfItHasItsSystemsOrCanDoWithout(String step) {
+    assertThatCode(() -> start(step, Mode.EXECUTE)).doesNotThrowAnyException();
+  }
+}

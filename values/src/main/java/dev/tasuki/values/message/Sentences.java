@@ -1,0 +1,47 @@
+package dev.tasuki.values.message;
+
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * Translates finished English by matching it against known sentences. One that is not known stays
+ * as it is.
+ *
+ * <p>Frozen: it serves old histories, the checker's messages and exceptions that have no key yet.
+ * It can mistake data for words, so never give it an author's text. New texts are a {@link Text}.
+ */
+public final class Sentences {
+  private Sentences() {}
+
+  /** In Japanese for {@code ja}; otherwise as it is. The sentence is data, and not escaped. */
+  public static String in(String english, Locale language) {
+    return Bundles.isJapanese(language)
+        ? Japanese.KNOWN.japanese(english).orElse(english)
+        : english;
+  }
+
+  /** The same for what stands inside another sentence. */
+  static String part(String english, Locale language) {
+    return Bundles.isJapanese(language)
+        ? Japanese.KNOWN.japaneseOfPart(english).orElse(english)
+        : english;
+  }
+
+  /** Whether the sentence has a translation. */
+  public static boolean knows(String english) {
+    return Japanese.KNOWN.japanese(english).isPresent();
+  }
+
+  /** Read when first needed: who reads English waits for no file. */
+  private static final class Japanese {
+    static final KnownSentences KNOWN =
+        KnownSentences.of(
+            Sentences.class,
+            // Old histories have sentences that were reworded since.
+            Stream.concat(Bundles.MATCHED.stream(), Stream.of("released")).toList(),
+            Bundles.MATCHED_PARTS,
+            KnownSentences.Semicolons.MAY_BE_DATA);
+
+    private Japanese() {}
+  }
+}

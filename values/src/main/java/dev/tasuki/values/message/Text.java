@@ -1,0 +1,234 @@
+package dev.tasuki.values.message;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A text for users: a key with arguments, rendered in the reader's language where it is shown.
+ * Immutable, and safe to use in workflow code.
+ *
+ * <pre>{@code
+ * Text.of("drain.of", 3, "shop/api")   // drain.of=evicts {#0} of {1}
+ * Text.of("none", Text.of("gone", pod)) // an argument may be a Text
+ * Text.literal(step.message())          // written by an author or another system
+ * Text.join("; ", effects)
+ * }</pre>
+ *
+ * <p>A key stands in one pair of the files that {@link Bundles} lists. Write it as a string
+ * literal, so that {@code TextKeysTest} can check it. Keys are stored in histories: reword a
+ * sentence freely, but use a new key if its arguments change.
+ *
+ * <p>A stored record keeps its English field, which older builds and programs read, and has the
+ * text {@link Beside} it:
+ *
+ * <pre>{@code
+ * record Held(String why, @Beside Text whyText) {
+ *   Held {
+ *     whyText = Text.beside(why, whyText);
+ *   }
+ * }
+ * }</pre>
+ */
+public final class Text {
+  /** Says nothing. */
+  public static final Text EMPTY = literal("");
+
+  private static final Pattern CONTROLS = Pattern.compile("\\p{Cntrl}+");
+
+  /** See {@link TextForm}. */
+  private final Object form;
+
+  private final String english;
+
+  private Text(Object form, String english) {
+    this.form = form;
+    this.english = english;
+  }
+
+  /**
+   * The sentence of a key.
+   *
+   * @param arguments texts, instants, or data, which is inserted as {@code toString} writes it
+   * @throws IllegalArgumentException if there is no such key, or it needs more arguments
+   */
+  public static Text of(String key, Object... arguments) {
+    List<Text> parts = Arrays.stream(arguments).map(Text::argument).toList();
+    String english =
+        Bundles.fill(key, inEnglish(parts), Locale.ENGLISH)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "no text \"%s\" with %d arguments".formatted(key, parts.size())));
+    return new Text(form(key, parts), english);
+  }
+
+  /** What an author, a user or another system wrote. It is the same in every language. */
+  public static Text literal(String text) {
+    return new Text(text, text);
+  }
+
+  /**
+   * Finished English of Tasuki, from an old history or from code that has no key for it yet. Only
+   * this kind is translated by matching ({@link Sentences}).
+   */
+  public static Text unkeyed(String english) {
+    return english.isEmpty() ? EMPTY : new Text(List.of(TextForm.UNKEYED, english), english);
+  }
+
+  /** Several texts, with the same punctuation between them in every language. */
+  public static Text join(String separator, List<Text> parts) {
+    if (parts.size() <= 1) {
+      return parts.isEmpty() ? EMPTY : parts.getFirst();
+    }
+    List<Text> arguments = new ArrayList<>(parts);
+    arguments.addFirst(literal(separator));
+    return new Text(form(TextForm.JOINED, arguments), String.join(separator, inEnglish(parts)));
+  }
+
+  /** The same for parts that are texts or data, as the arguments of {@link #of} are. */
+  public static Text join(String separator, Object first, Object... more) {
+    List<Text> parts = new ArrayList<>(List.of(argument(first)));
+    Arrays.stream(more).map(Text::argument).forEach(parts::add);
+    return join(separator, parts);
+  }
+
+  /** The text of a stored English field. An older build stored none, which gives an unkeyed one. */
+  public static Text beside(String english, @Nullable Text stored) {
+    return stored == null || stored.isUnkeyed() ? unkeyed(english) : new Text(stored.form, english);
+  }
+
+  /** The same for a list. */
+  public static List<Text> beside(List<String> english, @Nullable List<Text> stored) {
+    if (stored == null || stored.size() != english.size()) {
+      return english.stream().map(Text::unkeyed).toList();
+    }
+    return IntStream.range(0, english.size())
+        .mapToObj(at -> beside(english.get(at), stored.get(at)))
+        .toList();
+  }
+
+  /** The English of each. */
+  public static List<String> inEnglish(List<Text> texts) {
+    return texts.stream().map(Text::english).toList();
+  }
+
+  /** In English, as it was when the text was made. */
+  public String english() {
+    return english;
+  }
+
+  /** In Japanese for {@code ja}; in English otherwise, or if a key is unknown. Not escaped. */
+  public String in(Locale language) {
+    return Bundles.isJapanese(language) ? in(language, UnaryOperator.identity()) : english;
+  }
+
+  /**
+   * The same, with other times.
+   *
+   * @param times rewrites each instant, and unkeyed English, which may hold some; never data
+   */
+  public String in(Locale language, UnaryOperator<String> times) {
+    return isUnkeyed()
+        ? times.apply(Sentences.in(english, language))
+        : TextForm.render(form, language, times).orElse(english);
+  }
+
+  /**
+   * An argument of the first sentence with this key, here or further inside. Code that depends on
+   * what a text says asks this, and never reads its words.
+   */
+  public Optional<Text> argumentOf(String key, int index) {
+    return TextForm.argumentOf(form, key, index)
+        .filter(found -> TextForm.english(found).isPresent())
+        .map(Text::read);
+  }
+
+  /** What was joined to make it; otherwise the text alone. */
+  public List<Text> parts() {
+    return form instanceof List<?> list && list.indexOf(TextForm.JOINED) == 0
+        ? list.stream().skip(2).map(Text::read).toList()
+        : List.of(this);
+  }
+
+  /** With another text wherever that part stands. */
+  public Text replace(Text part, Text other) {
+    return read(TextForm.replace(form, inner -> inner.equals(part.form) ? other.form : inner));
+  }
+
+  /** With spaces in place of line breaks and other control characters. */
+  public Text oneLine() {
+    return new Text(
+        TextForm.replace(form, inner -> inner instanceof String data ? oneLine(data) : inner),
+        oneLine(english).strip());
+  }
+
+  private static String oneLine(String text) {
+    return CONTROLS.matcher(text).replaceAll(" ");
+  }
+
+  public boolean isEmpty() {
+    return english.isEmpty();
+  }
+
+  /** With at most this many characters in English, and with its arguments cut to fit. */
+  public Text cut(int most) {
+    return english.length() <= most
+        ? this
+        : new Text(TextForm.cut(form, most), ShortText.of(english, most));
+  }
+
+  /** Whether nothing is known of it but its English. */
+  public boolean isUnkeyed() {
+    return isEmpty() || (form instanceof List<?> list && list.indexOf(TextForm.UNKEYED) == 0);
+  }
+
+  @JsonValue
+  Object form() {
+    return form;
+  }
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  static Text read(Object form) {
+    return new Text(form, TextForm.english(form).orElseGet(form::toString));
+  }
+
+  private static Text argument(Object value) {
+    return switch (value) {
+      case Text text -> text;
+      case Instant time -> new Text(List.of(TextForm.TIME, time.toString()), time.toString());
+      default -> literal(value.toString());
+    };
+  }
+
+  private static List<Object> form(String key, List<Text> arguments) {
+    List<Object> form = new ArrayList<>(List.of(key));
+    arguments.forEach(argument -> form.add(argument.form));
+    return List.copyOf(form);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Text text && form.equals(text.form) && english.equals(text.english);
+  }
+
+  @Override
+  public int hashCode() {
+    return english.hashCode();
+  }
+
+  /** The English. */
+  @Override
+  public String toString() {
+    return english;
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.type;
-
-import org.jspecify.annotations.NullMarked;

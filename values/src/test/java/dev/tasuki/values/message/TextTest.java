@@ -1,0 +1,79 @@
+package dev.tasuki.values.message;
+
+import static java.util.Locale.JAPANESE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.tasuki.values.json.Json;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TextTest {
+  record Stored(String why, @Beside Text whyText, List<String> lines, @Beside List<Text> texts) {
+    Stored {
+      whyText = Text.beside(why, whyText);
+      texts = Text.beside(lines, texts);
+    }
+  }
+
+  @Test
+  void aKeyIsRenderedInBothLanguagesWithTheTextsInIt() {
+    Text text = Text.of("none", Text.join("; ", Text.of("drain.evicts", 2), "{0} $1"));
+    assertThat(text.english()).isEqualTo("none: evicts 2 pods; {0} $1");
+    assertThat(text.in(JAPANESE)).isEqualTo("なし: Pod 2 個を退避（evict）します; {0} $1");
+  }
+
+  @Test
+  void onlyUnkeyedEnglishIsMatched() {
+    assertThat(Text.literal("evicts 2 pods").in(JAPANESE)).isEqualTo("evicts 2 pods");
+    assertThat(Text.of("none", "evicts 2 pods").in(JAPANESE)).isEqualTo("なし: evicts 2 pods");
+    assertThat(Text.unkeyed("evicts 2 pods").in(JAPANESE)).startsWith("Pod 2 個");
+  }
+
+  @Test
+  void aMissingKeyOrArgumentIsAMistakeOfTheCaller() {
+    assertThatIllegalArgumentException().isThrownBy(() -> Text.of("no.such.key"));
+    assertThatIllegalArgumentException().isThrownBy(() -> Text.of("drain.evicts"));
+  }
+
+  @Test
+  void itIsStoredBesideTheEnglishAndReadAgain() {
+    Text why = Text.of("drain.evicts", 2);
+    List<Text> lines = List.of(Text.literal("a"), Text.unkeyed("b"));
+    Stored stored = new Stored(why.english(), why, Text.inEnglish(lines), lines);
+    assertThat(Json.write(stored))
+        .isEqualTo(
+            """
+            {"why":"evicts 2 pods","whyText":["drain.evicts","2"],\
+            "lines":["a","b"],"texts":["a",["?","b"]]}\
+            """);
+    assertThat(Json.read(Json.write(stored), Stored.class)).isEqualTo(stored);
+  }
+
+  @Test
+  void aRecordOfAnOlderBuildIsTranslatedAndWrittenAgainAsItWas() {
+    String old = "{\"why\":\"evicts 2 pods\",\"lines\":[\"a\",\"\"]}";
+    Stored read = Json.read(old, Stored.class);
+    assertThat(read.whyText().in(JAPANESE)).startsWith("Pod 2 個");
+    assertThat(Json.write(read)).isEqualTo(old);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[\"later\"]", "[\"none\",[\"later\"]]", "[\"none\"]", "[]", "{}"})
+  void whatAnotherBuildWroteIsShownAsItsEnglish(String form) {
+    Stored read = Json.read("{\"why\":\"as stored\",\"whyText\":" + form + "}", Stored.class);
+    assertThat(read.whyText().in(JAPANESE)).isEqualTo("as stored");
+  }
+
+  @Test
+  void aCutTextIsShortInEveryLanguageAndWhereItIsStored() {
+    Text many = Text.join("; ", Collections.nCopies(500, Text.literal("x".repeat(30))));
+    Text cut = Text.of("none", many).cut(100);
+    assertThat(cut.english()).hasSize(100).endsWith("…");
+    assertThat(cut.in(JAPANESE)).startsWith("なし: xxx").endsWith("…").hasSizeLessThan(120);
+    assertThat(Json.write(cut)).hasSizeLessThan(150);
+  }
+}

@@ -1,0 +1,40 @@
+package dev.tasuki.values.problem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.problem.ErrorCategory;
+import dev.tasuki.problem.RunbookError;
+import java.util.Arrays;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+
+class ErrorTextTest {
+  @Test
+  void whatPeopleAreRefusedWithHasAJapaneseMeaning() {
+    assertThat(Arrays.stream(RunbookError.values()))
+        .filteredOn(error -> error.category() != ErrorCategory.AUTHOR)
+        .allSatisfy(
+            error ->
+                assertThat(ErrorText.meaning(error))
+                    .as("meanings_ja.properties: %s", error.id())
+                    .isNotEqualTo(error.meaning()));
+  }
+
+  @Test
+  void inJapaneseTheMeaningStandsBeforeTheMessageAndInEnglishTheMessageAlone() {
+    assertThat(ErrorText.of(RunbookError.NOT_APPROVER, "ask @sre", Locale.JAPANESE))
+        .isEqualTo("判断できるグループのどれにも入っていません。 (ask @sre)");
+    assertThat(ErrorText.of(RunbookError.NOT_APPROVER, "ask @sre", Locale.ENGLISH))
+        .isEqualTo("ask @sre");
+  }
+
+  @Test
+  void whatIsWrongWithParametersIsSaidInTheWordsOfProblems() {
+    assertThat(
+            ErrorText.of(
+                RunbookError.PARAMETER_INVALID,
+                "parameter pause is \"90\", expected a duration with its unit: \"90s\"",
+                Locale.JAPANESE))
+        .isEqualTo("パラメーター pause が「90」になっています。期待する値: 単位付きの時間（例: 90s）");
+  }
+}

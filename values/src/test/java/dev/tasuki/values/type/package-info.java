@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.values.type;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,294 @@
+package dev.tasuki.worker;
+
+import dev.tasuki.activities.aws.AccountAccess;
+import dev.tasuki.activities.aws.AwsFailures;
+import dev.tasuki.activities.aws.ConfiguredAccounts;
+import dev.tasuki.activities.aws.PresignedTokens;
+import dev.tasuki.activities.aws.PresignedUploads;
+import dev.tasuki.activities.aws.PrometheusSigning;
+import dev.tasuki.activities.aws.generic.ParameterSecrets;
+import dev.tasuki.activities.aws.sdk.SdkCalls;
+import dev.tasuki.activities.dispatch.ActionActivity;
+import dev.tasuki.activities.dispatch.EngineActivity;
+import dev.tasuki.activities.dispatch.HandlerList;
+import dev.tasuki.activities.dispatch.StoreEvidence;
+import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
+import dev.tasuki.activities.kubernetes.container.PodWorks;
+import dev.tasuki.activities.kubernetes.node.Uploads;
+import dev.tasuki.activities.kubernetes.read.ListChoices;
+import dev.tasuki.activities.notice.DeliverNotice;
+import dev.tasuki.activities.notice.ReadPageAnswers;
+import dev.tasuki.activities.outbound.SystemFailure;
+import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.activities.recipient.Addressees;
+import dev.tasuki.activities.shipped.IncidentHandlers;
+import dev.tasuki.activities.shipped.InstallationHandlers;
+import dev.tasuki.activities.shipped.ShippedHandlers;
+import dev.tasuki.activities.slack.Announcer;
+import dev.tasuki.activities.slack.IncidentChannel;
+import dev.tasuki.activities.slack.IncidentPosts;
+import dev.tasuki.activities.slack.IncidentRouting;
+import dev.tasuki.activities.slack.SlackApi;
+import dev.tasuki.activities.slack.SlackFailures;
+import dev.tasuki.activities.slack.TellNotice;
+import dev.tasuki.activities.slack.TellOfBreaker;
+import dev.tasuki.activities.systems.monitoring.MonitoringApis;
+import dev.tasuki.activities.systems.pager.PageGroups;
+import dev.tasuki.activities.trust.Credentials;
+import dev.tasuki.activities.trust.ReachableTargets;
+import dev.tasuki.activities.trust.Trust;
+import dev.tasuki.configuration.HistorySettings;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Group;
+import dev.tasuki.configuration.TasukiConfiguration.Slack;
+import dev.tasuki.configuration.WebUi;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.journal.store.JournalledSwitches;
+import dev.tasuki.journal.store.Journals;
+import dev.tasuki.protocol.activity.TargetRequest;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.UsedIds;
+import dev.tasuki.protocol.policy.CurrentApprovers;
+import dev.tasuki.protocol.policy.GatePolicies;
+import dev.tasuki.runs.pause.SwitchboardCopies;
+import dev.tasuki.runs.payload.PayloadFolder;
+import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.slack.run.Mentions;
+import dev.tasuki.slack.run.MessageContext;
+import dev.tasuki.worker.incident.IncidentsOfRuns;
+import dev.tasuki.worker.incident.PresentSeverities;
+import dev.tasuki.worker.lock.AskForLock;
+import dev.tasuki.worker.pause.AskForSwitches;
+import dev.tasuki.worker.pause.FreezeCalendar;
+import dev.tasuki.worker.pause.PauseMemory;
+import dev.tasuki.worker.pause.SwitchWatch;
+import dev.tasuki.worker.pause.TemporalSwitchboard;
+import dev.tasuki.workflows.pause.recovery.SwitchesRecovery;
+import dev.tasuki.workflows.run.TaskQueues;
+import io.micronaut.context.annotation.Bean;
+import io.micronaut.context.annotation.Factory;
+import io.temporal.activity.Activity;
+import io.temporal.client.WorkflowClient;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ForkJoinPool;
+
+/** Everything that acts, with one client for each cluster and account. */
+@Factory
+final class HandlerFactory {
+  private static final Duration SLACK_CALL = Duration.ofSeconds(10);
+
+  /** Long enough for another worker to take over the count of a lost one. */
+  private static final Duration COUNTING = Duration.ofSeconds(20);
+
+  @Singleton
+  @Bean(preDestroy = "close")
+  PresignedTokens tokens(ConfiguredAccounts accounts) {
+    return new PresignedTokens(accounts, Clock.systemUTC());
+  }
+
+  @Singleton
+  @Bean(preDestroy = "close")
+  ConfiguredClusters clusters(TasukiConfiguration configuration, PresignedTokens tokens) {
+    return new ConfiguredClusters(configuration.clusters(), tokens);
+  }
+
+  @Singleton
+  @Bean(preDestroy = "close")
+  ConfiguredAccounts accounts(TasukiConfiguration configuration, Secrets secrets) {
+    return new ConfiguredAccounts(configuration.accounts(), secrets::find);
+  }
+
+  @Singleton
+  @Bean(preDestroy = "close")
+  Journal journal(TasukiConfiguration configuration, Secrets secrets) {
+    return Journals.open("worker", configuration, secrets, InstantSource.system());
+  }
+
+  @Singleton
+  IncidentsOfRuns incidents(
+      TasukiConfiguration configuration, WorkflowClient client, UsedIds journalled) {
+    return new IncidentsOfRuns(
+        client, configuration, journalled, InstantSource.system(), ForkJoinPool.commonPool());
+  }
+
+  @Singleton
+  Systems systems(TasukiConfiguration configuration, Secrets secrets) {
+    return new Systems(configuration.systems(), secrets::find);
+  }
+
+  @Singleton
+  @Bean(preDestroy = "close")
+  SdkCalls aws(
+      TasukiConfiguration configuration, ConfiguredAccounts accounts, WorkflowClient client) {
+    return new SdkCalls(
+        new AccountAccess(
+            accounts,
+            configuration.clusters().values(),
+            new TemporalTargetCounts(client, COUNTING)));
+  }
+
+  @Singleton
+  Credentials credentials(
+      TasukiConfiguration configuration,
+      Verifier verifier,
+      WorkflowClient client,
+      IncidentsOfRuns incidents) {
+    GatePolicies policies = new GatePolicies(configuration);
+    StepTargets places = new StepTargets(configuration);
+    return new Trust(
+        verifier,
+        new TemporalHistories(client),
+        policies::of,
+        new CurrentApprovers(configuration)::of,
+        configuration.keys().history().flatMap(HistorySettings::requiredFrom),
+        places::find,
+        new PresentSeverities(configuration, incidents)::ofIncident,
+        new ReachableTargets(configuration),
+        TaskQueues.DEFAULT,
+        InstantSource.system());
+  }
+
+  @Singleton
+  @Bean(preDestroy = "close")
+  SwitchWatch switches(
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      Journal journal,
+      Verifier verifier,
+      WorkflowClient client) {
+    InstantSource clock = InstantSource.system();
+    SwitchboardCopies copies = JournalledSwitches.of(configuration, secrets, journal, clock);
+    return new SwitchWatch(
+        new TemporalSwitchboard(new SwitchesRecovery(client, configuration, copies, clock)),
+        new PauseMemory(verifier),
+        new FreezeCalendar(List.copyOf(configuration.freezes().values()), verifier, clock),
+        new StepTargets(configuration)::find,
+        System::nanoTime);
+  }
+
+  @Singleton
+  ActionActivity handlers(
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      ConfiguredClusters clusters,
+      ConfiguredAccounts accounts,
+      SdkCalls aws,
+      WorkflowClient client,
+      Credentials credentials,
+      SwitchWatch switches,
+      WorkerCounts counts,
+      Journal journal,
+      Systems systems,
+      Verifier verifier,
+      IncidentsOfRuns incidents,
+      MoreHands more) {
+    Optional<PayloadStore> store = configuration.evidence().map(PayloadFolder::new);
+    PodWorks works = new PodWorks(configuration.pods(), store);
+    List<EngineActivity<?, ?>> engine = new ArrayList<>();
+    engine.add(new AskForPolicy(configuration, new PresentSeverities(configuration, incidents)));
+    StepTargets places = new StepTargets(configuration);
+    engine.add(places);
+    PageGroups pager =
+        new PageGroups(
+            configuration.pagerApi(),
+            configuration.language(),
+            group ->
+                Optional.ofNullable(configuration.people().groups().get(group))
+                    .flatMap(Group::pager)
+                    .map(secrets::find));
+    engine.add(pager);
+    engine.add(new AskForLock(client));
+    engine.add(new LackingRights(configuration, clusters, accounts));
+    engine.add(new AskForReview(client));
+    engine.add(new WhoCancelled(client));
+    engine.add(new AskForSwitches(client));
+    engine.add(new StoreEvidence(store));
+    engine.add(new ListChoices(clusters, verifier, InstantSource.system()));
+    IncidentRouting routing = new IncidentRouting(Optional.of(incidents));
+    Optional<Slack> slack = configuration.slack();
+    Optional<SlackApi> slackApi = Optional.empty();
+    if (slack.isPresent()) {
+      // Lives as long as the process; each call asks for the token anew, so that it can be rotated.
+      SlackApi api =
+          new SlackApi(slack.get().api(), () -> secrets.find(slack.get().botToken()), SLACK_CALL);
+      slackApi = Optional.of(api);
+      MessageContext around =
+          new MessageContext(
+              new Mentions(configuration.people(), configuration.policy(), InstantSource.system()),
+              new WebUi(configuration)::of,
+              pager::run);
+      engine.add(
+          counts.counted(
+              new Announcer(api, announcing(configuration, slack.get()), around, routing)));
+      engine.add(
+          counts.counted(new TellOfBreaker(api, slack.get().channel(), configuration.language())));
+      engine.add(
+          counts.counted(new TellNotice(api, slack.get().channel(), configuration.language())));
+    }
+    InstallationHandlers installation =
+        InstallationHandlers.of(
+            configuration,
+            secrets,
+            switches::freezes,
+            name -> places.run(new TargetRequest(name)),
+            slackApi,
+            routing);
+    Uploads uploads = new PresignedUploads(accounts, Clock.systemUTC());
+    HandlerList handlers =
+        ShippedHandlers.on(
+                clusters,
+                works,
+                uploads,
+                aws,
+                ParameterSecrets.of(configuration, secrets),
+                installation,
+                new MonitoringApis(
+                    systems, system -> new PrometheusSigning(accounts, system)::headers))
+            .with(IncidentHandlers.on(incidents, configuration))
+            .with(more.handlers());
+    Addressees people = installation.people();
+    slackApi.ifPresent(
+        api -> engine.add(counts.counted(new IncidentChannel(api, people, configuration))));
+    engine.add(
+        new DeliverNotice(
+            configuration,
+            people,
+            places::find,
+            handlers,
+            pager,
+            slackApi.map(api -> new IncidentPosts(api, people, configuration))));
+    engine.add(new ReadPageAnswers(configuration, systems, InstantSource.system()));
+    return new ActionActivity(
+        handlers,
+        engine,
+        credentials,
+        switches,
+        List.of(
+            new KubernetesFailures(), new AwsFailures(), new SlackFailures(), SystemFailure.READER),
+        store,
+        configuration.worker().restoredAt(),
+        journal);
+  }
+
+  private static Announcer.Settings announcing(TasukiConfiguration configuration, Slack slack) {
+    return new Announcer.Settings(
+        view -> slack.routing().of(view.runbook(), view.target(), slack.channel()),
+        channel -> slack.routing().language(channel).orElse(configuration.language()),
+        announcement ->
+            Activity.getExecutionContext().getInfo().getAttempt() == 1
+                && configuration
+                    .worker()
+                    .restoredAt()
+                    .filter(announcement.view().started()::isBefore)
+                    .isEmpty(),
+        InstantSource.system());
+  }
+}

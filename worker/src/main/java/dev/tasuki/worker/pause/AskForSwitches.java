@@ -1,0 +1,42 @@
+package dev.tasuki.worker.pause;
+
+import dev.tasuki.activities.dispatch.EngineActivity;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.pause.SwitchWait;
+import dev.tasuki.protocol.pause.SwitchWaits;
+import dev.tasuki.workflows.pause.SwitchesState;
+import dev.tasuki.workflows.pause.SwitchesWorkflow;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowNotFoundException;
+
+/** Carries a run's wish to be told to the switches. */
+public final class AskForSwitches implements EngineActivity<SwitchWait, SwitchWaits> {
+  private final WorkflowClient client;
+
+  public AskForSwitches(WorkflowClient client) {
+    this.client = client;
+  }
+
+  @Override
+  public String name() {
+    return ActivityNames.SWITCHES;
+  }
+
+  @Override
+  public Class<SwitchWait> input() {
+    return SwitchWait.class;
+  }
+
+  /** Repeated after a lost answer it is the same wish. */
+  @Override
+  public SwitchWaits run(SwitchWait wait) {
+    try {
+      client.newUntypedWorkflowStub(SwitchesWorkflow.ID).signal(SwitchesWorkflow.AWAIT, wait);
+    } catch (WorkflowNotFoundException e) {
+      throw new RunbookException(RunbookError.SWITCHES_UNKNOWN, SwitchesState.AWAY, e);
+    }
+    return new SwitchWaits(wait.run().workflowId());
+  }
+}

@@ -1,0 +1,204 @@
+package dev.tasuki.worker.pause;
+
+import dev.tasuki.activities.dispatch.Switches;
+import dev.tasuki.activity.SwitchedOff;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.configuration.policy.Freeze;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.LostSwitches;
+import dev.tasuki.protocol.pause.Frozen;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.pause.Switchboard;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What this worker knows of the switches, looked at every 2 s; a handler that asks when that is
+ * older than 5 s, or when it would be refused, has it looked at anew.
+ */
+public final class SwitchWatch implements Switches, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SwitchWatch.class);
+  private static final Duration EVERY = Duration.ofSeconds(2);
+  private static final long OLDEST_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private final SwitchboardSource source;
+  private final PauseMemory memory;
+  private final FreezeCalendar freezes;
+  private final Function<String, Optional<Target>> places;
+  private final LongSupplier nanos;
+  private final ScheduledExecutorService clock =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("tasuki-switches").daemon().factory());
+  private volatile Optional<Seen> seen = Optional.empty();
+  private volatile boolean failing;
+
+  /**
+   * @param from when it was asked for
+   */
+  private record Seen(Believed board, long from) {}
+
+  private record Believed(int revision, boolean lost, List<Pause> paused, List<Freeze> freezes) {}
+
+  /**
+   * A watch that does not look by itself yet.
+   *
+   * @param places the worker's own: the configured cluster or account of a name
+   */
+  public SwitchWatch(
+      SwitchboardSource source,
+      PauseMemory memory,
+      FreezeCalendar freezes,
+      Function<String, Optional<Target>> places,
+      LongSupplier nanos) {
+    this.source = source;
+    this.memory = memory;
+    this.freezes = freezes;
+    this.places = places;
+    this.nanos = nanos;
+  }
+
+  /** Looks from now on. */
+  public void begin() {
+    var _ =
+        clock.scheduleWithFixedDelay(this::lookQuietly, 0, EVERY.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public void close() {
+    clock.shutdownNow();
+  }
+
+  private void lookQuietly() {
+    try {
+      var _ = look(nanos.getAsLong());
+      failing = false;
+    } catch (RuntimeException e) {
+      // Told once; handlers look themselves, and refuse with the reason.
+      if (!failing) {
+        LOG.warn(
+            "{}: what is paused cannot be read, so nothing is changed: {}",
+            RunbookError.SWITCHES_UNKNOWN.id(),
+            e.getMessage());
+      }
+      failing = true;
+    }
+  }
+
+  /** What is known since the given moment, or is looked at now. */
+  private synchronized Believed look(long since) {
+    Optional<Seen> known = seen.filter(s -> s.from() - since >= 0);
+    if (known.isPresent()) {
+      return known.get().board();
+    }
+    long from = nanos.getAsLong();
+    Switchboard read = source.read();
+    Believed board =
+        new Believed(read.revision(), read.lost(), memory.believe(read), freezes.all(read));
+    seen = Optional.of(new Seen(board, from));
+    return board;
+  }
+
+  /** For health: present while everything is paused after a loss. */
+  public Optional<Diagnosis> warning() {
+    return seen.filter(known -> known.board().lost()).map(_ -> LostSwitches.WARNING);
+  }
+
+  /** All freezes, with those that are declared at this moment. */
+  public List<Freeze> freezes() {
+    return lookNow(nanos.getAsLong()).freezes();
+  }
+
+  @Override
+  public void check(Change change) {
+    long now = nanos.getAsLong();
+    Optional<Believed> fresh = seen.filter(s -> now - s.from() <= OLDEST_NANOS).map(Seen::board);
+    if (fresh.filter(board -> refusal(board, change).isEmpty()).isEmpty()) {
+      refusal(lookNow(now), change)
+          .ifPresent(
+              off -> {
+                throw off;
+              });
+    }
+  }
+
+  private Optional<SwitchedOff> refusal(Believed board, Change change) {
+    ActionCall call = change.call();
+    int revision = board.revision();
+    Optional<SwitchedOff> pause =
+        stopping(board, call).map(p -> SwitchedOff.paused(revision, p.withWayOn()));
+    if (pause.isPresent() || !change.freezes()) {
+      return pause;
+    }
+    Target place = places.apply(call.target().name()).orElse(call.target());
+    return freezes
+        .stopping(change, place, board.freezes())
+        .map(on -> frozen(on.freeze(), on.until(), revision));
+  }
+
+  private static SwitchedOff frozen(Freeze freeze, Instant until, int revision) {
+    boolean lifted = until.equals(Instant.MAX);
+    Frozen frozen =
+        new Frozen(freeze.name(), Optional.of(until).filter(_ -> !lifted), freeze.approvers());
+    String why = freeze.reason().isBlank() ? "" : " (" + freeze.reason() + ")";
+    return SwitchedOff.frozen(
+        revision,
+        frozen,
+        Text.of(
+            "freeze-holds-until",
+            freeze.name() + why,
+            lifted ? Text.of("lifted") : until,
+            freeze.approvers().isEmpty()
+                ? Text.of("nobody-may-let")
+                : Text.of("may-let-pass", String.join(", ", freeze.approvers()))));
+  }
+
+  private Believed lookNow(long now) {
+    try {
+      return look(now);
+    } catch (RunbookException e) {
+      throw e.error() == RunbookError.SWITCHES_UNKNOWN
+          ? e
+          : new RunbookException(
+              RunbookError.SWITCHES_UNKNOWN,
+              "nothing more was changed, since nobody can tell what is paused now: "
+                  + e.getMessage(),
+              e);
+    }
+  }
+
+  private Optional<Pause> stopping(Believed board, ActionCall call) {
+    return board.paused().stream().filter(pause -> covers(pause, call)).findFirst();
+  }
+
+  private boolean covers(Pause pause, ActionCall call) {
+    return switch (pause.scope()) {
+      case EVERYTHING -> true;
+      case RUN -> {
+        String run = call.run().workflowId();
+        yield run.equals(pause.name()) || run.startsWith(pause.name() + ":");
+      }
+      case TARGET -> {
+        String target = call.target().name();
+        // Where it stands is said by this worker's configuration, not by the call.
+        yield target.equals(pause.name())
+            || places
+                .apply(target)
+                .filter(place -> place.account().equals(pause.name()))
+                .isPresent();
+      }
+    };
+  }
+}

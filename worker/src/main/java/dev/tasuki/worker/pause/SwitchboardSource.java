@@ -1,0 +1,15 @@
+package dev.tasuki.worker.pause;
+
+import dev.tasuki.runs.pause.Switchboard;
+
+/** Where a worker reads what is paused. */
+@FunctionalInterface
+interface SwitchboardSource {
+  /**
+   * The board as it is now, or a little later.
+   *
+   * @throws dev.tasuki.problem.RunbookException {@code SWITCHES_UNKNOWN} where it cannot be rebuilt
+   *     yet, {@code TEMPORAL_UNREACHABLE} where nobody answers
+   */
+  Switchboard read();
+}

@@ -1,0 +1,30 @@
+package dev.tasuki.worker.pause;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.pause.Switchboard;
+import dev.tasuki.workflows.pause.recovery.SwitchesFollower;
+import dev.tasuki.workflows.pause.recovery.SwitchesRecovery;
+
+/** Reads the board of the switches' workflow, with failures as a worker reports them. */
+public final class TemporalSwitchboard implements SwitchboardSource {
+  private final SwitchesFollower follower;
+
+  public TemporalSwitchboard(SwitchesRecovery recovery) {
+    this.follower = recovery.follower();
+  }
+
+  @Override
+  public Switchboard read() {
+    try {
+      return follower.read();
+    } catch (RunbookException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw new RunbookException(
+          RunbookError.TEMPORAL_UNREACHABLE,
+          "what is paused could not be read: " + e.getMessage(),
+          e);
+    }
+  }
+}

@@ -1,6 +1,0 @@
-package dev.tasuki.coordination.state;
-
-import java.time.Instant;
-
-/** Something that happens by time. Once it has happened, it is not due at that time any more. */
-record Deadline(Instant at, Runnable happen) {}

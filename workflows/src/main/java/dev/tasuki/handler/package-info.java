@@ -1,5 +1,0 @@
-/** What the code of all workflows shares. It knows none of them. */
-@NullMarked
-package dev.tasuki.handler;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * The attempts of an action, and what follows when one is answered, fails, is lost or is stopped by
- * a switch. Enter by {@link dev.tasuki.interpreter.attempts.Attempts}. Which step comes next is not
- * decided here.
- */
-@NullMarked
-package dev.tasuki.interpreter.attempts;
-
-import org.jspecify.annotations.NullMarked;

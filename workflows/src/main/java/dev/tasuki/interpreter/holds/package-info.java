@@ -1,8 +1,0 @@
-/**
- * What people order for a held step: retry, skip, done, pass, undo or abort. Enter by {@link
- * dev.tasuki.interpreter.holds.HeldSteps}. Any subject may hold a step, by {@code run.ends}.
- */
-@NullMarked
-package dev.tasuki.interpreter.holds;
-
-import org.jspecify.annotations.NullMarked;

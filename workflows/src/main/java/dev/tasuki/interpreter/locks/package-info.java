@@ -1,8 +1,0 @@
-/**
- * The locks that a run has or waits for. Enter by {@link dev.tasuki.interpreter.locks.Locks}. The
- * lock itself is a workflow of its own.
- */
-@NullMarked
-package dev.tasuki.interpreter.locks;
-
-import org.jspecify.annotations.NullMarked;

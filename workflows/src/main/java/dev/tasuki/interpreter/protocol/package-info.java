@@ -1,8 +1,0 @@
-/**
- * What the interpreter and its workflow say to each other. Begin with {@link
- * dev.tasuki.interpreter.protocol.Event}, which comes in; orders go out. Data only.
- */
-@NullMarked
-package dev.tasuki.interpreter.protocol;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * What a run remembers. Begin with {@link dev.tasuki.interpreter.state.RunMemory}. Its JSON is
- * carried into the next execution, so the names of fields stay. Nothing here gives an order.
- */
-@NullMarked
-package dev.tasuki.interpreter.state;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * A run as people see it. Enter by {@link dev.tasuki.interpreter.views.RunViews}; the workflow
- * writes the {@code RunExcerpt} that it gives as {@code RunMarkdown}. Nothing here decides anything
- * or gives an order.
- */
-@NullMarked
-package dev.tasuki.interpreter.views;
-
-import org.jspecify.annotations.NullMarked;

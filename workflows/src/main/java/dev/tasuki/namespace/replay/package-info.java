@@ -1,5 +1,0 @@
-/** Shows a run from its history, without a worker. Nothing here is workflow code. */
-@NullMarked
-package dev.tasuki.namespace.replay;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,42 @@
+package dev.tasuki.workflows.handler;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import io.temporal.failure.ApplicationFailure;
+import io.temporal.workflow.SignalExternalWorkflowException;
+import io.temporal.workflow.Workflow;
+import java.time.Instant;
+
+/** The time, the refusals and the signals of workflow code. */
+public final class InWorkflow {
+  private InWorkflow() {}
+
+  /** The same in every replay. */
+  public static Instant now() {
+    return Instant.ofEpochMilli(Workflow.currentTimeMillis());
+  }
+
+  /** Only the message of a validator's failure reaches the caller, so the code stands in it. */
+  public static ApplicationFailure refusal(RunbookError code, String why) {
+    return ApplicationFailure.newNonRetryableFailure(code.id() + ": " + why, code.id());
+  }
+
+  /** Runs a check, and fails the update where it refuses. */
+  public static void allowed(Runnable check) {
+    try {
+      check.run();
+    } catch (RunbookException e) {
+      throw refusal(e.error(), String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Signals a run; one that is over has nothing to hear. */
+  public static void tell(String run, String signal, Object... arguments) {
+    try {
+      Workflow.newUntypedExternalWorkflowStub(run).signal(signal, arguments);
+    } catch (SignalExternalWorkflowException | ApplicationFailure e) {
+      Workflow.getLogger(InWorkflow.class)
+          .info("{} is over and was not told: {}", run, e.getMessage());
+    }
+  }
+}

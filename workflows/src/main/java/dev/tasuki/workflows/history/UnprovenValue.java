@@ -1,0 +1,20 @@
+package dev.tasuki.workflows.history;
+
+import dev.tasuki.problem.RunbookException;
+import io.temporal.common.converter.DataConverterException;
+
+/** A value that no starter or worker wrote for the place where it was found. */
+final class UnprovenValue extends DataConverterException {
+  private static final long serialVersionUID = 1L;
+
+  private final RunbookException refusal;
+
+  UnprovenValue(RunbookException refusal) {
+    super(refusal.getMessage(), refusal);
+    this.refusal = refusal;
+  }
+
+  RunbookException refusal() {
+    return refusal;
+  }
+}

@@ -1,0 +1,245 @@
+package dev.tasuki.workflows.incident.state;
+
+import static dev.tasuki.workflows.incident.state.IncidentContext.refused;
+
+import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentCommand.Acknowledge;
+import dev.tasuki.incidents.model.IncidentCommand.Attach;
+import dev.tasuki.incidents.model.IncidentCommand.Aware;
+import dev.tasuki.incidents.model.IncidentCommand.Call;
+import dev.tasuki.incidents.model.IncidentCommand.Close;
+import dev.tasuki.incidents.model.IncidentCommand.Deputy;
+import dev.tasuki.incidents.model.IncidentCommand.Fact;
+import dev.tasuki.incidents.model.IncidentCommand.Field;
+import dev.tasuki.incidents.model.IncidentCommand.Found;
+import dev.tasuki.incidents.model.IncidentCommand.HandOver;
+import dev.tasuki.incidents.model.IncidentCommand.Join;
+import dev.tasuki.incidents.model.IncidentCommand.Link;
+import dev.tasuki.incidents.model.IncidentCommand.News;
+import dev.tasuki.incidents.model.IncidentCommand.Reported;
+import dev.tasuki.incidents.model.IncidentCommand.SetPhase;
+import dev.tasuki.incidents.model.IncidentCommand.SetSeverity;
+import dev.tasuki.incidents.model.IncidentCommand.Settle;
+import dev.tasuki.incidents.model.IncidentCommand.Sign;
+import dev.tasuki.incidents.model.IncidentCommand.Take;
+import dev.tasuki.incidents.model.IncidentCommand.Todo;
+import dev.tasuki.incidents.model.IncidentCommand.TodoDone;
+import dev.tasuki.incidents.model.IncidentCommand.TodoTicket;
+import dev.tasuki.incidents.model.IncidentCommand.Waive;
+import dev.tasuki.incidents.model.IncidentEntry.Kind;
+import dev.tasuki.incidents.model.IncidentPhase;
+import dev.tasuki.incidents.model.IncidentRecord;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.model.IncidentWords;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Hands each command to its part. A part checks it, and gives back what it does if it counts. */
+final class IncidentOrders {
+  private static final int LINKS = 20;
+
+  final IncidentPages calls;
+  final Commanders commanders;
+  final StatusUpdateCadence news;
+  final JoinedRuns runs;
+  final RegulatoryNotifications duties;
+  private final IncidentContext incident;
+  private final IncidentMemory memory;
+  private final SeverityAndPhase severity;
+  private final ActionItems todos;
+  private final LooseEnds loose;
+  private final Supplier<IncidentView> view;
+
+  IncidentOrders(IncidentContext incident, Supplier<IncidentView> view) {
+    this.incident = incident;
+    this.memory = incident.memory;
+    this.view = view;
+    calls = new IncidentPages(incident);
+    commanders = new Commanders(incident, calls);
+    news = new StatusUpdateCadence(incident);
+    severity = new SeverityAndPhase(incident, calls, news, commanders);
+    duties = new RegulatoryNotifications(incident, severity);
+    todos = new ActionItems(incident);
+    loose = new LooseEnds(incident);
+    runs = new JoinedRuns(incident, loose);
+  }
+
+  /** Changes nothing itself. */
+  Runnable plan(Person person, IncidentCommand command) {
+    checkSender(person, command);
+    checkStage(command);
+    CommandBounds.check(command, incident.now);
+    String by = person.name();
+    return switch (command) {
+      case Acknowledge _ -> commanders.acknowledge(person);
+      case News it -> news.news(person, it);
+      case SetSeverity it -> severity.severity(person, it);
+      case SetPhase it -> severity.phase(person, it);
+      case HandOver it -> commanders.handOver(person, it);
+      case Take it -> commanders.take(person, it);
+      case Deputy it -> commanders.deputy(person, it);
+      case Call it -> calls.ask(person, it);
+      case Fact it ->
+          () -> incident.log(Kind.FACT, by, it.at().map(Instant::toString).orElse(""), it.text());
+      case Attach it -> () -> incident.log(Kind.ATTACHED, by, it.reference(), it.title());
+      case Link it -> link(by, it);
+      case Join it -> () -> runs.join(by, it.run());
+      case Todo it -> todos.add(person, it);
+      case TodoTicket it -> todos.ticket(person, it);
+      case TodoDone it -> todos.done(person, it);
+      case Field it -> () -> field(by, it);
+      case Aware it -> duties.aware(person, it);
+      case Reported it -> duties.reported(person, it);
+      case Waive it -> duties.waive(person, it);
+      case Found it -> loose.found(person, it);
+      case Settle it -> loose.settle(person, it);
+      case Close it -> close(person, it);
+      case Sign it -> sign(person, it);
+    };
+  }
+
+  private void checkSender(Person person, IncidentCommand command) {
+    boolean personal =
+        command instanceof Acknowledge
+            || command instanceof HandOver
+            || command instanceof Take
+            || command instanceof Deputy
+            || command instanceof Reported
+            || command instanceof Waive
+            || command instanceof Settle
+            || command instanceof Sign;
+    if (personal && !IncidentRecord.isHuman(person)) {
+      throw refused(Text.of("incident.users-only"));
+    }
+    if (command instanceof Found && IncidentRecord.runOf(person.name()).isEmpty()) {
+      throw refused(Text.of("incident.runs-only"));
+    }
+  }
+
+  /** After closing the report is completed; after its signature only prevention goes on. */
+  private void checkStage(IncidentCommand command) {
+    if (command instanceof TodoDone || command instanceof TodoTicket) {
+      return;
+    }
+    if (memory.signature.isPresent()) {
+      throw refused(Text.of("incident.signed"));
+    }
+    boolean response =
+        command instanceof Acknowledge
+            || command instanceof SetSeverity
+            || command instanceof SetPhase
+            || command instanceof Call
+            || command instanceof Close;
+    if (memory.closed.isPresent() && response) {
+      throw refused(Text.of("incident.closed"));
+    }
+  }
+
+  private Runnable link(String by, Link link) {
+    if (memory.links.size() >= LINKS && !memory.links.containsKey(link.name())) {
+      throw refused(Text.of("incident.most-links", LINKS));
+    }
+    return () -> {
+      memory.links.put(link.name(), link.address());
+      incident.log(Kind.LINK, by, link.name(), link.address());
+    };
+  }
+
+  private void field(String by, Field field) {
+    String text = CommandBounds.time(field).map(Instant::toString).orElse(field.text());
+    memory.fields.put(field.name(), text);
+    incident.log(Kind.FIELD, by, field.name(), text);
+  }
+
+  List<IncidentView.Obstacle> obstacles(String sender) {
+    return Stream.of(runs.obstacles(sender), loose.obstacles(), duties.obstacles())
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  /** Whether something is in the way is asked when it is done, after a new look at the runs. */
+  private Runnable close(Person person, Close close) {
+    if (memory.phase.active()) {
+      if (memory.commander.isPresent()) {
+        incident.requireCommander(person, true);
+      }
+      if (close.reason().isBlank()) {
+        throw new RunbookException(RunbookError.REASON_MISSING, Text.of("incident.not-resolved"));
+      }
+    }
+    return () -> {
+      requireNothingOpen(person);
+      memory.closed =
+          Optional.of(new IncidentView.Said(person.name(), incident.now, close.reason()));
+      incident.announce(Kind.CLOSED, person.name(), "", close.reason());
+      severity.enter(IncidentPhase.CLOSED);
+    };
+  }
+
+  private void requireNothingOpen(Person person) {
+    List<IncidentView.Obstacle> obstacles = obstacles(person.name());
+    if (!obstacles.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.CLOSING_REFUSED,
+          Stream.concat(
+                  Stream.of("the incident has open items; end or settle them first"),
+                  ShortList.of(
+                      obstacles.stream()
+                          .map(it -> IncidentWords.obstacle(it, Locale.ENGLISH))
+                          .toList(),
+                      LINKS)
+                      .stream())
+              .collect(Collectors.joining("\n- ")));
+    }
+  }
+
+  private Runnable sign(Person person, Sign sign) {
+    if (memory.closed.isEmpty()) {
+      throw refused(Text.of("incident.not-closed"));
+    }
+    incident.requireCommander(person, true);
+    requireNothingOpen(person);
+    IncidentView shown = view.get();
+    if (!shown.missingFields().isEmpty()) {
+      throw refused(Text.of("incident.fields-missing", String.join(", ", shown.missingFields())));
+    }
+    if (sign.revision() != memory.revision) {
+      throw new RunbookException(
+          RunbookError.QUESTION_CHANGED,
+          Text.of("incident.revision", sign.revision(), memory.revision));
+    }
+    return () -> {
+      memory.signature =
+          Optional.of(
+              new IncidentView.Signature(
+                  person.name(), incident.now, sign.revision(), Json.digest(shown)));
+      String digest = memory.signature.orElseThrow().digest();
+      incident.announce(Kind.SIGNED, person.name(), String.valueOf(sign.revision()), digest);
+    };
+  }
+
+  /** The earliest; among those of one moment, the first in this order. */
+  Optional<Deadline> nextDeadline() {
+    return Stream.of(
+            severity.deadlines(),
+            commanders.deadlines(),
+            calls.deadlines(),
+            news.deadlines(),
+            duties.deadlines(),
+            todos.deadlines())
+        .flatMap(Function.identity())
+        .reduce((first, other) -> other.at().isBefore(first.at()) ? other : first);
+  }
+}

@@ -1,0 +1,323 @@
+package dev.tasuki.workflows.interpreter;
+
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.runbook.input.ChangedInputs;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signed.AnswerRecord;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.signed.TakeRecord;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.Kept;
+import dev.tasuki.workflows.interpreter.attempts.Attempts;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepBindings;
+import dev.tasuki.workflows.interpreter.forms.Forms;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.guards.Guards;
+import dev.tasuki.workflows.interpreter.holds.HeldSteps;
+import dev.tasuki.workflows.interpreter.locks.Locks;
+import dev.tasuki.workflows.interpreter.protocol.Event;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import dev.tasuki.workflows.interpreter.views.RunExcerpt;
+import dev.tasuki.workflows.interpreter.views.RunViews;
+import dev.tasuki.workflows.interpreter.walking.Walker;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The machine that walks a run: an event comes in, orders go out, and everything it knows in
+ * between is its {@link RunMemory}. It never waits, and asks no clock.
+ *
+ * <p>Each {@code check} changes nothing, and throws a {@link RunbookException} that says what is
+ * wrong.
+ */
+public final class Interpreter {
+  private final Run run;
+  private final Guards guards;
+  private final Gatekeeper gates;
+  private final Locks locks;
+  private final Forms forms;
+  private final Attempts attempts;
+  private final Walker walker;
+  private final HeldSteps heldSteps;
+  private final RunViews views;
+  private final RunPause pause;
+  private final Cancellation cancellation;
+  private final RunEnd end;
+
+  /** Nothing new begins, so that another execution can go on from here. */
+  private boolean resting;
+
+  /** Fired while it rests. What they begin is left to the next execution, where they fire anew. */
+  private final List<Event.TimerFired> fired = new ArrayList<>();
+
+  /** A run that goes on from what it remembers, which is nothing before it has started. */
+  public Interpreter(
+      PinnedRunbook runbook,
+      Signed<StartRecord> start,
+      RunReference reference,
+      Lineage lineage,
+      RunMemory memory,
+      Instant now) {
+    this.run = new Run(runbook, start, reference, lineage, memory, now);
+    this.guards = new Guards(run);
+    this.gates = new Gatekeeper(run, guards);
+    this.locks = new Locks(run, gates);
+    this.forms = new Forms(run);
+    this.attempts = new Attempts(run, gates, guards, locks, forms);
+    this.walker = new Walker(run, gates, guards, locks, forms, attempts);
+    this.heldSteps = new HeldSteps(run, gates, attempts, walker.unwinder());
+    this.views = new RunViews(run, gates, forms, heldSteps);
+    this.pause = new RunPause(run);
+    this.cancellation = new Cancellation(run);
+    this.end = new RunEnd(run, gates, guards, locks, walker, walker.unwinder());
+    run.receivers.checkComplete();
+  }
+
+  /**
+   * From now on no step begins, and none is undone; those under way come to their end. Only who
+   * ends the run is heard at once, and one that is cancelled in Temporal rests no more: it cannot
+   * go on in another execution.
+   */
+  public void rest() {
+    resting = true;
+  }
+
+  public boolean resting() {
+    return resting;
+  }
+
+  /** Whether calls or children are under way; timers and users may be waited for all the same. */
+  public boolean busy() {
+    return run.memory.pending.values().stream().anyMatch(pending -> pending.due().isEmpty());
+  }
+
+  /** Whether another run is awaited, which may take as long as it likes. */
+  public boolean awaitsChildren() {
+    return !run.children().isEmpty();
+  }
+
+  private boolean advance(Node node) {
+    return run.paused() ? run.step(node).over() : walker.advance(node);
+  }
+
+  public RunMemory memory() {
+    return run.memory;
+  }
+
+  public Optional<Instant> alertResolved() {
+    return run.memory.alertResolved;
+  }
+
+  public Lineage lineage() {
+    return run.lineage;
+  }
+
+  public RunView view() {
+    return views.view();
+  }
+
+  /**
+   * The view of a run that will never go on. It would count a change as begun when it hears of the
+   * attempt's end, so whatever it has under way may have happened.
+   */
+  public RunView viewWhenStopped() {
+    for (StepMemory step : run.memory.steps.values()) {
+      step.began |=
+          step.phase() instanceof StepPhase.Acting || step.phase() instanceof StepPhase.Probing;
+    }
+    return view();
+  }
+
+  /** Like {@link #view}, at a cost that does not grow with the run. */
+  public RunExcerpt excerpt() {
+    return views.excerpt();
+  }
+
+  /** Whether the step of a path runs now. */
+  public boolean runs(String path) {
+    StepMemory step = run.memory.steps.get(path);
+    return step != null && step.state() == StepState.RUNNING;
+  }
+
+  /** Whether a decision may be counted. */
+  public void check(DecisionRecord decision, Instant now) {
+    gates.check(decision, now, false);
+  }
+
+  /** The same for a decision that was left while no worker answered. */
+  public void checkLate(DecisionRecord decision, Instant now) {
+    gates.check(decision, now, true);
+  }
+
+  /** Whether a command may be carried out. */
+  public void check(CommandRecord command) {
+    heldSteps.check(command);
+  }
+
+  /**
+   * Whether the inputs that a command changes fit the action; only for a command that is new, since
+   * another release may say something else.
+   */
+  public void checkInputs(CommandRecord command, Catalogue catalogue) {
+    heldSteps.checkInputs(command, new ChangedInputs(catalogue));
+  }
+
+  /** Whether an answer to a form may be taken. */
+  public void check(AnswerRecord answer, Instant now) {
+    forms.check(answer, now);
+  }
+
+  /** Whether a lock may be taken from the run. */
+  public void check(TakeRecord take) {
+    locks.check(take);
+  }
+
+  /** Whether an order to pause or resume this run counts. */
+  public void check(SwitchRecord order) {
+    pause.check(order);
+  }
+
+  /** What a person was told of a click that has been counted. */
+  public Optional<String> told(String clickId, Person person) {
+    return run.clicks.told(clickId, person);
+  }
+
+  /** Something that users should know of the run, beside its steps. */
+  public void note(Text note) {
+    run.note(note);
+  }
+
+  /**
+   * Takes one event.
+   *
+   * @param now when it happened; never earlier than the event before
+   * @return what is to be done, in order
+   */
+  public List<RunOrder> handle(Event event, Instant now) {
+    run.now = now;
+    run.orders.clear();
+    if (run.memory.outcome.isEmpty()) {
+      boolean open = run.memory.ending.isEmpty();
+      if (resting && event instanceof Event.TimerFired timer) {
+        fired.add(timer);
+      } else {
+        take(event);
+        if (!resting || (open && run.memory.ending.isPresent())) {
+          go();
+        }
+      }
+      countIdle();
+    }
+    return List.copyOf(run.orders);
+  }
+
+  /** Hands the event to the one who goes on with it. */
+  private void take(Event event) {
+    switch (event) {
+      case Event.Started started -> {
+        run.memory.semantics = started.semantics();
+        run.memory.started = Optional.of(run.now);
+        run.memory.durationFrom = Optional.of(run.now);
+      }
+      case Event.Continued _ -> run.startTimersAgain();
+      case Event.Answered answered -> run.receivers.answered(answered.id(), answered.answer());
+      case Event.Failed failed -> run.receivers.failed(failed.id(), failed.failure());
+      case Event.TimerFired timer -> run.receivers.answered(timer.id(), timer);
+      case Event.Decided decided -> gates.decided(decided.decision());
+      case Event.Commanded commanded -> heldSteps.carryOut(commanded.command());
+      case Event.SwitchLifted _ -> attempts.lifted();
+      case Event.Switched switched -> {
+        pause.turn(switched.order());
+        attempts.lifted();
+      }
+      case Event.LockTold told -> locks.told(told.news());
+      case Event.LockTaken taken -> locks.taken(taken.take().body());
+      case Event.ChildEnded ended -> run.receivers.answered(ended.id(), ended);
+      case Event.FormAnswered answered -> forms.take(answered.answer(), attempts::answered);
+      case Event.AlertResolved resolved -> gates.alertResolved(resolved.at());
+      case Event.LeaveRequested leave ->
+          run.stop(
+              RunState.ABORTED,
+              Text.of("left-as", Text.unkeyed(Run.cut(leave.reason(), 300))),
+              false);
+      case Event.CancelRequested cancel -> {
+        cancellation.asked(cancel.reason());
+        resting = false;
+        fired.forEach(this::take);
+        fired.clear();
+      }
+    }
+  }
+
+  /** After every event: walks on with the steps that it has freed, as far as they get. */
+  private void go() {
+    if (run.memory.started.isEmpty()) {
+      return;
+    }
+    do {
+      run.again = false;
+      if (run.memory.ending.isEmpty() && !run.paused() && guards.advancePremise(walker)) {
+        gates.premiseRead();
+      }
+      if (run.memory.ending.isEmpty() && advance(run.tree.root())) {
+        atEnd();
+      }
+    } while (run.again);
+    if (run.memory.ending.isEmpty()) {
+      locks.sweep();
+    }
+    if (run.memory.ending.isPresent()) {
+      end.leave();
+    }
+  }
+
+  /** What was to be done is done; a run that cannot say what it gives has failed all the same. */
+  private void atEnd() {
+    if (run.dryRun.begun()) {
+      run.end(RunState.DONE, run.dryRun.summary(), false);
+      return;
+    }
+    try {
+      Node root = run.tree.root();
+      run.memory.outputs =
+          Optional.of(
+              Kept.write(
+                  StepBindings.evaluate(
+                      run.runbook.definition().outputs(), run.scope.atEnd(root, root.frame))));
+      Text message = run.dryRun.on() ? run.dryRun.summary() : Text.of("every-step-done");
+      run.end(RunState.DONE, message, false);
+    } catch (RunbookException e) {
+      run.end(RunState.FAILED, Text.of("every-step-done-but", e.error().id(), e.text()), false);
+    }
+  }
+
+  private void countIdle() {
+    boolean idle =
+        run.memory.pending.values().stream().noneMatch(pending -> pending.purpose().works());
+    if (idle && run.memory.idleSince.isEmpty()) {
+      run.memory.idleSince = Optional.of(run.now);
+    } else if (!idle && run.memory.idleSince.isPresent()) {
+      run.memory.idle = run.memory.idle.plus(Duration.between(run.memory.idleSince.get(), run.now));
+      run.memory.idleSince = Optional.empty();
+    }
+  }
+}

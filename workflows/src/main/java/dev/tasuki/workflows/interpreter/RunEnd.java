@@ -1,0 +1,78 @@
+package dev.tasuki.workflows.interpreter;
+
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepBindings;
+import dev.tasuki.workflows.interpreter.context.Walk;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.guards.Guards;
+import dev.tasuki.workflows.interpreter.locks.Locks;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.undo.Unwinder;
+import java.util.List;
+import java.util.Optional;
+
+/** Ends a run: brings its steps to rest, has the stack unwound, and gives the last order. */
+final class RunEnd {
+  private final Run run;
+  private final Gatekeeper gates;
+  private final Guards guards;
+  private final Locks locks;
+  private final Walk walk;
+  private final Unwinder unwinder;
+
+  RunEnd(Run run, Gatekeeper gates, Guards guards, Locks locks, Walk walk, Unwinder unwinder) {
+    this.run = run;
+    this.gates = gates;
+    this.guards = guards;
+    this.locks = locks;
+    this.walk = walk;
+    this.unwinder = unwinder;
+  }
+
+  void leave() {
+    if (!run.memory.unwinding) {
+      guards.dropPremise(walk);
+      if (!walk.quiet(run.tree.root())) {
+        return;
+      }
+      run.memory.unwinding = true;
+      run.tree.body().stream()
+          .filter(n -> n.gate().isPresent() && run.gate(n).asking())
+          .forEach(gates::close);
+    }
+    RunMemory.Ending ending = run.memory.ending.orElseThrow();
+    boolean over = ending.leave() ? unwinder.quiet() : unwinder.advance(ending.undo());
+    // A call that is under way dies with the run, and a review must be asked for.
+    if (over && run.memory.pending.values().stream().noneMatch(p -> p.purpose().outlives())) {
+      finish(ending);
+    }
+  }
+
+  private void finish(RunMemory.Ending ending) {
+    run.leaveInside(run.tree.root());
+    for (StepMemory step : run.memory.steps.values()) {
+      step.lateTimer.ifPresent(run::dropTimer);
+      step.dropHold();
+    }
+    Text message = run.ends.result(ending);
+    if (ending.leave()) {
+      List<String> left = unwinder.changed();
+      message =
+          left.isEmpty()
+              ? Text.of("run.nothing-changed", message)
+              : Text.of("left-as.2", message, left);
+    }
+    run.memory.end(ending.outcome(), Run.cut(message, 1000));
+    run.memory.ended = Optional.of(run.now);
+    locks.freeAll();
+    run.orders.add(
+        new RunOrder.Finish(
+            ending.outcome(),
+            run.memory.message(),
+            StepBindings.byName(run.memory.outputs.orElse(null)),
+            unwinder.left()));
+  }
+}

@@ -1,0 +1,197 @@
+package dev.tasuki.workflows.interpreter.attempts;
+
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.EvidenceReference;
+import dev.tasuki.protocol.activity.EvidenceRequest;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Until;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ServiceCall;
+import dev.tasuki.workflows.interpreter.context.ValueText;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What follows an answer: {@code keep}, {@code until} and evidence. */
+final class ActionResults {
+  private final Run run;
+
+  ActionResults(Run run) {
+    this.run = run;
+  }
+
+  void answered(Node node, ActionAnswer answer) {
+    StepMemory step = run.step(node);
+    step.output = Optional.of(answer.kept() ? new TreeMap<>() : answer.output());
+    step.sealed = answer.evidence();
+    step.changed = answer.changed();
+    step.began = true;
+    step.unknown = false;
+    step.cancelling = false;
+    step.reset = Optional.empty();
+    step.code = Optional.empty();
+    if (answer.flaw().isPresent()) {
+      run.ends.fail(
+          node,
+          RunbookError.EXPRESSION_INVALID,
+          Text.unkeyed(answer.flaw().get()),
+          StepState.FAILED);
+      return;
+    }
+    try {
+      keep(node, step, answer);
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+      return;
+    }
+    Optional<Until> until = node.action().until();
+    if (until.isPresent() && !run.ends.stopping(node)) {
+      checkUntil(node, step, until.get());
+      return;
+    }
+    done(node, step);
+  }
+
+  private void done(Node node, StepMemory step) {
+    if (node.action().evidence().isPresent() && !run.ends.stopping(node)) {
+      try {
+        if (step.sealed.isPresent()) {
+          sealed(node, new EvidenceReference(step.sealed.get()));
+        } else {
+          seal(node, step);
+        }
+      } catch (RunbookException e) {
+        run.ends.fail(node, e);
+      }
+      return;
+    }
+    over(node, step);
+  }
+
+  private void over(Node node, StepMemory step) {
+    boolean nothing = run.tree.changes(node) && !step.changed;
+    if (!node.action().keep().isEmpty()) {
+      step.output = Optional.of(new TreeMap<>());
+    }
+    // Not "it was so already": a drain that budgets blocked has changed nothing either.
+    run.over(node, StepState.DONE, nothing ? Text.of("run.unchanged") : Text.EMPTY);
+  }
+
+  private void seal(Node node, StepMemory step) {
+
+    step.seal(
+        run.call(
+            node.path,
+            ServiceCall.EVIDENCE,
+            "",
+            new EvidenceRequest(
+                run.reference,
+                node.path,
+                run.scope.title(node),
+                node.action().action(),
+                step.input,
+                step.output.orElseThrow()),
+            "stores the evidence of " + run.label(node)));
+  }
+
+  void sealed(Node node, EvidenceReference reference) {
+    try {
+      run.step(node).sealed = Optional.of(reference.digest());
+      run.memory.evidence.add(
+          new RunView.Evidence(node.path, run.scope.title(node), reference.digest()));
+      over(node, run.step(node));
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+
+  /** A person wants the storing tried again. */
+  void sealAgain(Node node) {
+    done(node, run.step(node));
+  }
+
+  void notSealed(Node node, CallFailure failure) {
+    run.ends.fail(node, RunbookError.EVIDENCE_LOST, failure.message(), StepState.FAILED);
+  }
+
+  /** What the runbook wants of the answer; the rest is forgotten. */
+  private void keep(Node node, StepMemory step, ActionAnswer answer) {
+    Step.Action action = node.action();
+    if (action.keep().isEmpty()) {
+      return;
+    }
+    if (answer.kept()) {
+      step.value = Optional.of(answer.output());
+      return;
+    }
+    // Reduced here where a handler could not, such as a change whose evidence is still to be
+    // stored.
+    step.value =
+        run.scope.keeping(node).map(k -> k.reduce(answer.output(), run.facts(node).output()));
+    if (action.evidence().isEmpty()) {
+      step.output = Optional.of(new TreeMap<>());
+    }
+  }
+
+  private void checkUntil(Node node, StepMemory step, Until until) {
+    try {
+      if (run.dryRun.begun()) {
+        run.dryRun.waived(
+            node,
+            Text.of(
+                "looked-once-would",
+                ValueText.of(run.duration(node, until.within())),
+                until.condition().text()));
+        return;
+      }
+      Object result = run.scope.results().of(node).orElseThrow();
+      var bindings = run.scope.of(node).with("result", result);
+      if (until.giveUp().isPresent() && Expressions.test(until.giveUp().get(), bindings)) {
+        step.gaveUp = true;
+        run.ends.fail(
+            node,
+            RunbookError.STEP_LATE,
+            GivenUp.why(run, node, until, bindings),
+            StepState.FAILED);
+        return;
+      }
+      boolean holdsNow = Expressions.test(until.condition(), bindings);
+      Duration stable = run.duration(node, until.stable());
+      Duration pause = run.duration(node, until.every());
+      if (holdsNow) {
+        Instant since = step.holdsSince.orElse(run.now);
+        step.holdsSince = Optional.of(since);
+        Duration missing = stable.minus(Duration.between(since, run.now));
+        if (missing.compareTo(Duration.ZERO) <= 0) {
+          done(node, step);
+          return;
+        }
+        pause = missing.compareTo(pause) < 0 ? missing : pause;
+        step.say(Text.of("holds-since-must", since, ValueText.of(stable)));
+      } else {
+        step.holdsSince = Optional.empty();
+        step.say(Text.of("run.not-yet", Run.cut(until.condition().text(), 200)));
+      }
+      Duration left = Duration.between(run.now, step.deadline.orElseThrow());
+      if (left.compareTo(Duration.ofSeconds(1)) < 0) {
+        run.ends.late(node, Text.literal(until.condition().text()));
+        return;
+      }
+      pause = pause.compareTo(left) < 0 ? pause : left;
+      run.ends.rest(node, Purpose.BETWEEN_TRIES, pause, run.label(node) + " · next try");
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+}

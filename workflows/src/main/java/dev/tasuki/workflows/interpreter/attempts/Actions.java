@@ -1,0 +1,194 @@
+package dev.tasuki.workflows.interpreter.attempts;
+
+import dev.tasuki.attempt.Look;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.definition.Until;
+import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Outbox;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ValueText;
+import dev.tasuki.workflows.interpreter.forms.Forms;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.guards.Guards;
+import dev.tasuki.workflows.interpreter.locks.Locks;
+import dev.tasuki.workflows.interpreter.protocol.CallKind;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Leads an action step to its next attempt: inputs, second preview, guards, time and locks. */
+final class Actions {
+  private final Run run;
+  private final Gatekeeper gates;
+  private final Guards guards;
+  private final Locks locks;
+  private final Forms forms;
+  private final Standstills standstills;
+  private final ReadsTogether together;
+
+  Actions(
+      Run run, Gatekeeper gates, Guards guards, Locks locks, Forms forms, Standstills standstills) {
+    this.run = run;
+    this.gates = gates;
+    this.guards = guards;
+    this.locks = locks;
+    this.forms = forms;
+    this.standstills = standstills;
+    this.together = new ReadsTogether(run);
+  }
+
+  /** Inputs, and for a change under a gate a second preview; then the first attempt. */
+  void enter(Node node) {
+    StepMemory step = run.step(node);
+    run.begin(node);
+    step.showRunning();
+    try {
+      step.input = run.inputs(node, node.action().with());
+      if (run.tree.changes(node) && !node.aside() && !run.dryRun.on()) {
+        if (outOfTime(node)) {
+          return;
+        }
+        if (node.gatekeeper().isPresent()) {
+          if (gates.confirmInputs(node)) {
+            step.look(run.calls.look(Purpose.LOOK, node.path, node, step.input));
+            step.say(Text.of("looks-whether-all"));
+          }
+          return;
+        }
+      }
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+      return;
+    }
+    start(node);
+  }
+
+  /** The first attempt, behind its guards. */
+  private void start(Node node) {
+    if (guards.wanted(node)) {
+      guards.begin(node);
+    } else {
+      attempt(node);
+    }
+  }
+
+  private boolean outOfTime(Node node) {
+    Duration longest = run.runbook.definition().maxDuration();
+    Instant from = run.memory.durationFrom.orElse(run.now);
+    Duration waits =
+        run.memory.idleSince.map(since -> Duration.between(since, run.now)).orElse(Duration.ZERO);
+    Duration spent = Duration.between(from, run.now).minus(run.memory.idle).minus(waits);
+    if (spent.compareTo(longest) <= 0) {
+      return false;
+    }
+    run.ends.hold(
+        node,
+        Hold.Kind.MAX_DURATION,
+        RunbookError.STEP_LATE,
+        Text.of("run.time", ValueText.of(longest)),
+        false);
+    return true;
+  }
+
+  void looked(Node node, Look look) {
+    if (run.dryRun.on()) {
+      run.dryRun.looked(node, look);
+      return;
+    }
+    if (gates.confirmFacts(node, look)) {
+      run.step(node).say(Text.EMPTY);
+      start(node);
+    }
+  }
+
+  /** One attempt, if there is time left. */
+  void attempt(Node node) {
+    StepMemory step = run.step(node);
+    if (run.memory.pause.isPresent()) {
+      standstills.stopped(node, run.memory.pause.get());
+      return;
+    }
+    ActionFacts facts = run.facts(node);
+    boolean changes = run.tree.changes(node);
+    if (changes && run.dryRun.on()) {
+      step.look(run.calls.look(Purpose.LOOK, node.path, node, step.input));
+      return;
+    }
+    Duration left;
+    try {
+      run.scope.keeping(node);
+      if (step.deadline.isEmpty()) {
+        step.deadline = Optional.of(run.now.plus(timeout(node)));
+      }
+      left = Duration.between(run.now, step.deadline.get());
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+      return;
+    }
+    // However short `within` is, what the target says is heard once: later steps read it.
+    boolean unheard = node.action().until().isPresent() && step.output.isEmpty();
+    if (unheard && left.compareTo(facts.total()) < 0) {
+      left = facts.total();
+    }
+    if (left.compareTo(Duration.ofSeconds(1)) < 0 && step.attempts > 0) {
+      run.ends.late(node, Text.EMPTY);
+      return;
+    }
+    if (changes && !node.aside() && locks.missing(node)) {
+      return;
+    }
+    if (changes && !node.aside() && run.start.body().mode() != Mode.DIAGNOSE) {
+      run.registerUndo(node);
+    }
+    step.attempts++;
+    step.attempt++;
+    if (step.attempt == 1 || step.tokenSince.isEmpty()) {
+      step.tokenSince = Optional.of(run.now);
+    }
+    step.showRunning();
+    step.cancelling = false;
+    if (node.task()) {
+      forms.askTask(node, left);
+      return;
+    }
+    left = left.compareTo(Duration.ofSeconds(1)) < 0 ? Duration.ofSeconds(1) : left;
+    Duration longest = facts.attempt().compareTo(left) < 0 ? facts.attempt() : left;
+    step.act(
+        run.call(
+            node.path,
+            Purpose.ATTEMPT,
+            "",
+            node.action().action(),
+            changes ? CallKind.CHANGE : CallKind.READ,
+            run.calls.of(node, step).followedBy(together.after(node)),
+            new Outbox.Pace(longest, facts.heartbeat(), changes ? longest : left),
+            run.label(node) + " · attempt " + step.attempts));
+  }
+
+  private Duration timeout(Node node) {
+    Step.Action action = node.action();
+    Optional<Template> limit = action.until().map(Until::within).or(action::timeout);
+    return limit.map(t -> run.duration(node, t)).orElseGet(() -> usual(node));
+  }
+
+  /** A target that is away is not waited for where the runbook goes on without its answer. */
+  private Duration usual(Node node) {
+    ActionFacts facts = run.facts(node);
+    boolean spared =
+        run.memory.follows(RuleChange.OPTIONAL_READS_GIVE_UP_EARLY)
+            && !run.tree.changes(node)
+            && node.step.head().onFailure() == OnFailure.CONTINUE;
+    return spared && facts.attempt().compareTo(facts.total()) < 0 ? facts.attempt() : facts.total();
+  }
+}

@@ -1,0 +1,126 @@
+package dev.tasuki.workflows.interpreter.attempts;
+
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.EvidenceReference;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Receivers;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.forms.Forms;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.guards.Guards;
+import dev.tasuki.workflows.interpreter.locks.Locks;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.Optional;
+
+/** Runs action steps, and goes on with those that were interrupted or stood still. */
+public final class Attempts {
+  private final Run run;
+  private final Standstills standstills;
+  private final Actions actions;
+  private final ActionResults results;
+  private final Resets resets;
+  private final LostAttempts lost;
+
+  public Attempts(Run run, Gatekeeper gates, Guards guards, Locks locks, Forms forms) {
+    this.run = run;
+    this.standstills = new Standstills(run);
+    this.actions = new Actions(run, gates, guards, locks, forms, standstills);
+    this.results = new ActionResults(run);
+    this.resets = new Resets(run, gates, locks);
+    this.lost = new LostAttempts(run, actions, results, resets);
+    FailedAttempts failedAttempts =
+        new FailedAttempts(run, gates, actions, lost, resets, standstills);
+    Receivers on = run.receivers;
+    on.call(Purpose.LOOK, Look.class, actions::looked, run.ends::fail);
+    on.call(Purpose.ATTEMPT, ActionAnswer.class, results::answered, failedAttempts::failed);
+    on.call(Purpose.EVIDENCE, EvidenceReference.class, results::sealed, results::notSealed);
+    on.timer(
+        Purpose.BACKOFF,
+        node -> {
+          if (run.step(node).code.equals(Optional.of(RunbookError.JOURNAL_UNREACHABLE))) {
+            goOn(node);
+          } else {
+            failedAttempts.rested(node);
+          }
+        });
+    on.timer(Purpose.BETWEEN_TRIES, failedAttempts::rested);
+    on.timer(Purpose.SETTLE, lost::settled);
+    on.call(Purpose.PROBE, ProbeAnswer.class, lost::probed, lost::probeFailed);
+    on.call(Purpose.OWN_PROBE, ActionAnswer.class, lost::ownProbed, lost::probeFailed);
+    // The switches speak by an event of their own.
+    on.call(Purpose.SWITCHES, Object.class, (_, _) -> {}, standstills::notHeard);
+    on.timer(Purpose.FREEZE_ENDS, this::freezeEnded);
+  }
+
+  public void enter(Node node) {
+    actions.enter(node);
+  }
+
+  /** Its guards have let it pass. */
+  public void attempt(Node node) {
+    actions.attempt(node);
+  }
+
+  public void answered(Node node, ActionAnswer answer) {
+    results.answered(node, answer);
+  }
+
+  public void repeatLost(Node node) {
+    lost.ordered(node);
+  }
+
+  public void acknowledgeReset(Node node) {
+    resets.acknowledged(node);
+  }
+
+  public void sealAgain(Node node) {
+    results.sealAgain(node);
+  }
+
+  /** The change that a retry starts anew, once the read that waited for it has given up. */
+  public Optional<Node> changeToRepeat(Node reader) {
+    return GivenUp.change(run, reader);
+  }
+
+  /** Whether a step that stands still is at rest. */
+  public boolean quiet(Node node) {
+    return standstills.quiet(node);
+  }
+
+  public void forgetFreeze(String path) {
+    standstills.forget(path);
+  }
+
+  /** Something is on again; what is not is stopped anew by its handler. */
+  public void lifted() {
+    if (!run.paused()) {
+      standstills.released().forEach(this::goOn);
+    }
+  }
+
+  /** The freeze that a step waits for is over. */
+  private void freezeEnded(Node node) {
+    if (Standstills.stands(run.step(node))) {
+      goOn(node);
+    }
+  }
+
+  /** Tries a step again that stood still. */
+  public void goOn(Node node) {
+    StepMemory step = run.step(node);
+    standstills.forget(node.path);
+    boolean midway = standstills.resume(step);
+    if (step.unknown) {
+      lost.settled(node);
+    } else if (midway || step.attempt > 0) {
+      actions.attempt(node);
+    } else {
+      // By its way in: an approval may have become too old, and the target another one.
+      step.enter();
+    }
+  }
+}

@@ -1,0 +1,226 @@
+package dev.tasuki.workflows.interpreter.attempts;
+
+import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.problem.ErrorCategory;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.pause.Standstill;
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** What follows when an attempt fails or is lost: backing off, settling, asking anew, failing. */
+final class FailedAttempts {
+  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(2);
+  private static final Duration JOURNAL_AGAIN = Duration.ofSeconds(10);
+  private static final Duration LONGEST_BACKOFF = Duration.ofMinutes(1);
+
+  private final Run run;
+  private final Gatekeeper gates;
+  private final Actions actions;
+  private final LostAttempts lost;
+  private final Resets resets;
+  private final Standstills standstills;
+
+  FailedAttempts(
+      Run run,
+      Gatekeeper gates,
+      Actions actions,
+      LostAttempts lost,
+      Resets resets,
+      Standstills standstills) {
+    this.run = run;
+    this.gates = gates;
+    this.actions = actions;
+    this.lost = lost;
+    this.resets = resets;
+    this.standstills = standstills;
+  }
+
+  void failed(Node node, CallFailure failure) {
+    StepMemory step = run.step(node);
+    boolean cancelled = step.cancelling;
+    step.cancelling = false;
+    step.code = Optional.of(failure.code());
+    step.failure = Optional.of(failure.code());
+    if (failure.hint().isPresent()) {
+      step.hint = failure.hint();
+    }
+    if (failure.neverStarted()) {
+      step.attempt--;
+      step.attempts--;
+      neverStarted(node);
+      return;
+    }
+    if (!run.tree.changes(node)) {
+      readFailed(node, failure);
+      return;
+    }
+    if (failure.standstill().isPresent()) {
+      Standstill by = failure.standstill().get();
+      Standstills.count(step, by);
+      if (run.ends.stopping(node)) {
+        atRest(node, failure);
+      } else {
+        standstills.stopped(node, failure, by);
+      }
+      return;
+    }
+    if (failure.code() == RunbookError.JOURNAL_UNREACHABLE) {
+      awaitJournal(node, failure);
+      return;
+    }
+    // What was refused was not done: there is nothing to take back, and nothing to list.
+    boolean untouched =
+        run.memory.follows(RuleChange.REFUSED_CHANGE_HAS_NOT_BEGUN)
+            && failure.untouched()
+            && !failure.unknown();
+    step.began |= !untouched;
+    failure.reset().ifPresent(reset -> resets.seen(node, reset));
+    if (failure.unknown()) {
+      step.loseAttempt();
+      step.say(Text.of(failure.reset().isPresent() ? "run-set-back-nothing" : "run.settles"));
+      run.ends.rest(node, Purpose.SETTLE, run.facts(node).settle(), run.label(node) + " · settle");
+
+      return;
+    }
+    // This attempt did nothing; one before it, that was repeated without looking, still may have.
+    boolean doubt = step.unknown;
+    boolean blind = run.facts(node).repeat() == Repeat.SAFE;
+    if (run.ends.stopping(node)) {
+      atRest(node, failure);
+      return;
+    }
+    boolean repeatable =
+        failure.code().category().passing()
+            || failure.code().category() == ErrorCategory.CONFLICT
+            || failure.code() == RunbookError.FENCED
+            || (failure.code() == RunbookError.CANCELLED && !cancelled);
+    if (repeatable) {
+      backOff(node, failure);
+      return;
+    }
+    if (failure.code() == RunbookError.APPROVAL_STALE && !node.aside() && (blind || !doubt)) {
+      Optional<Node> gate = node.gatekeeper();
+      if (gate.isPresent()) {
+        step.newGroup();
+        gates.ask(gate.get(), node, List.of(Run.cut(failure.message(), 300)));
+        return;
+      }
+    }
+    if (doubt) {
+      doubted(node, failure);
+    } else if (failure.code() == RunbookError.STEP_LATE) {
+      run.ends.late(node, failure.message());
+    } else {
+      run.ends.fail(node, failure);
+    }
+  }
+
+  /** As in a pause, the attempt does not count and the step's time stands still. */
+  private void awaitJournal(Node node, CallFailure failure) {
+    StepMemory step = run.step(node);
+    step.turnAway();
+    if (run.ends.stopping(node)) {
+      atRest(node, failure);
+      return;
+    }
+    step.deadline = step.deadline.filter(_ -> step.attempt > 0);
+    step.stoppedAt = Optional.of(run.now);
+    run.ends.rest(node, Purpose.BACKOFF, JOURNAL_AGAIN, run.label(node) + " · journal");
+    step.say(Run.cut(failure.withCode(), 300));
+  }
+
+  /** The step was to stop, and this attempt did nothing; one before it still may have. */
+  private void atRest(Node node, CallFailure failure) {
+    if (run.step(node).unknown && run.facts(node).repeat() != Repeat.SAFE) {
+      lost.askWhatHappened(node, Text.of("earlier-attempt-lost"));
+    } else {
+      run.ends.stopped(node, failure.message());
+    }
+  }
+
+  /** A later attempt failed for good, and of an earlier one nobody knows what it did. */
+  private void doubted(Node node, CallFailure failure) {
+    Text why = Text.of("earlier-attempt-lost-later", failure.code().id(), failure.message());
+    if (run.memory.follows(RuleChange.LOST_ATTEMPT_IS_ALWAYS_ASKED_ABOUT)
+        || (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD)) {
+      lost.askWhatHappened(node, why);
+    } else {
+      run.ends.fail(node, failure.code(), why, StepState.UNKNOWN);
+    }
+  }
+
+  private void neverStarted(Node node) {
+    StepMemory step = run.step(node);
+    if (run.ends.stopping(node)) {
+      run.ends.stopped(node, Text.of("never-started"));
+      return;
+    }
+    boolean expired = step.deadline.map(d -> !run.now.isBefore(d)).orElse(false);
+    if (expired) {
+      run.ends.fail(node, RunbookError.NO_WORKER, Text.of("no-worker-took"), StepState.TIMED_OUT);
+      return;
+    }
+    if (step.attempt > 0) {
+      actions.attempt(node);
+    } else {
+      step.enter();
+    }
+  }
+
+  private void readFailed(Node node, CallFailure failure) {
+    boolean again =
+        failure.lost()
+            || failure.code().category().passing()
+            || failure.code().category() == ErrorCategory.CONFLICT
+            || failure.code().category() == ErrorCategory.UNKNOWN_OUTCOME
+            || failure.code() == RunbookError.CANCELLED;
+    if (again) {
+      backOff(node, failure);
+    } else {
+      run.ends.fail(node, failure);
+    }
+  }
+
+  private void backOff(Node node, CallFailure failure) {
+    StepMemory step = run.step(node);
+    Duration pause = FIRST_BACKOFF.multipliedBy(1L << Math.min(5, Math.max(0, step.attempt - 1)));
+    pause = pause.compareTo(LONGEST_BACKOFF) > 0 ? LONGEST_BACKOFF : pause;
+    Duration asked = failure.delay().orElse(Duration.ZERO);
+    pause = asked.compareTo(pause) > 0 ? asked : pause;
+    Instant deadline = step.deadline.orElse(run.now);
+    if (run.now.plus(pause).isAfter(deadline)) {
+      if (step.unknown) {
+        doubted(node, failure);
+      } else {
+        run.ends.late(node, failure.message());
+      }
+      return;
+    }
+    run.ends.rest(
+        node, Purpose.BACKOFF, pause, run.label(node) + " · attempt " + (step.attempts + 1));
+    step.say(Run.cut(Text.of("run.again", failure.withCode()), 300));
+  }
+
+  void rested(Node node) {
+    StepMemory step = run.step(node);
+    if (step.code.filter(c -> c.category() == ErrorCategory.CONFLICT).isPresent()
+        && run.tree.changes(node)) {
+      // It changed under us: what was approved is compared again before the next attempt.
+      step.enter();
+    } else {
+      actions.attempt(node);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package dev.tasuki.workflows.interpreter.attempts;
+
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Until;
+import dev.tasuki.runbook.expression.Bindings;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runbook.expression.Reference;
+import dev.tasuki.runbook.outline.StepReads;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import java.util.List;
+import java.util.Optional;
+
+/** Why a read that waits for something has given up. */
+final class GivenUp {
+  private GivenUp() {}
+
+  /** The change that a retry starts anew. */
+  static Optional<Node> change(Run run, Node reader) {
+    return reader.step instanceof Step.Action action
+        ? action
+            .until()
+            .flatMap(Until::retryFrom)
+            .flatMap(id -> run.scope.meant(reader, new Reference("steps", id)))
+            .filter(node -> run.step(node).state() == StepState.DONE)
+        : Optional.empty();
+  }
+
+  /**
+   * The condition that holds. Whoever reads it may take a retry for one of the change that failed,
+   * so it says that the change is not repeated.
+   */
+  static Text why(Run run, Node reader, Until until, Bindings bindings) {
+    Text why =
+        until
+            .giveUpMessage()
+            .map(
+                message ->
+                    Text.of("run.gaveup.said", Run.cut(Expressions.report(message, bindings), 500)))
+            .orElseGet(() -> Text.of("run.gaveup", until.giveUp().orElseThrow().text()));
+    Optional<Node> anew = change(run, reader);
+    if (anew.isPresent()) {
+      return Text.of("retry.anew", why, anew.get().path);
+    }
+    List<String> changes =
+        StepReads.of(reader.step).stream()
+            .filter(reference -> reference.root().equals("steps"))
+            .flatMap(reference -> run.scope.meant(reader, reference).stream())
+            .filter(run.tree::changes)
+            .map(node -> node.path)
+            .toList();
+    return changes.isEmpty() ? why : Text.of("retry.looks", why, String.join(", ", changes));
+  }
+}

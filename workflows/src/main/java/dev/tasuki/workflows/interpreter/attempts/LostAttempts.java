@@ -1,0 +1,190 @@
+package dev.tasuki.workflows.interpreter.attempts;
+
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.runbook.definition.Probe;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.Values;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Outbox;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepEnds;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.protocol.CallKind;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Once a lost attempt has settled: repeats it, probes, or asks responders, as its action declares.
+ */
+final class LostAttempts {
+  private final Run run;
+  private final Actions actions;
+  private final ActionResults results;
+  private final Resets resets;
+
+  LostAttempts(Run run, Actions actions, ActionResults results, Resets resets) {
+    this.run = run;
+    this.actions = actions;
+    this.results = results;
+    this.resets = resets;
+  }
+
+  void settled(Node node) {
+    StepMemory step = run.step(node);
+    if (node.action().probe().isPresent()) {
+      try {
+        probe(node, step, node.action().probe().get());
+      } catch (RunbookException e) {
+        askWhatHappened(node, Text.of("probe-could-not", e.text()));
+      }
+      return;
+    }
+    switch (run.facts(node).repeat()) {
+      case SAFE -> {
+        if (run.ends.stopping(node)) {
+          run.ends.stopped(node, Text.of("interrupted-may-have"));
+        } else {
+          again(node);
+        }
+      }
+      case TOKEN -> {
+        if (run.ends.stopping(node)) {
+          askWhatHappened(node, lost(step));
+        } else if (step.reset.isEmpty() && run.calls.remembered(node, step)) {
+          repeat(node);
+        } else {
+          probe(node, step);
+        }
+      }
+      case PROBE -> probe(node, step);
+      case ASK -> askWhatHappened(node, Text.of("cannot-be-looked", lost(step)));
+    }
+  }
+
+  private void again(Node node) {
+    if (run.step(node).reset.isPresent()) {
+      resets.ask(node);
+    } else {
+      repeat(node);
+    }
+  }
+
+  private static Text lost(StepMemory step) {
+    return Text.of(step.reset.isPresent() ? "run-set-back.2" : "run.lost");
+  }
+
+  /** The action's way to find out; one that has none says that it cannot tell. */
+  private void probe(Node node, StepMemory step) {
+
+    step.probe(
+        run.call(
+            node.path,
+            Purpose.PROBE,
+            "",
+            ActivityNames.probeOf(node.action().action()),
+            CallKind.PROBE,
+            run.calls.of(node, step),
+            Outbox.Pace.LOOK,
+            run.label(node) + " · did it happen?"));
+  }
+
+  /** The runbook's own way to find out: a read. */
+  private void probe(Node node, StepMemory step, Probe probe) {
+    SortedMap<String, Object> input = run.scope.render(node, probe.with());
+
+    step.probe(
+        run.call(
+            node.path,
+            Purpose.OWN_PROBE,
+            "",
+            probe.action(),
+            CallKind.READ,
+            run.calls.of(node, input, step),
+            Outbox.Pace.LOOK,
+            run.label(node) + " · did it happen?"));
+  }
+
+  void ownProbed(Node node, ActionAnswer answer) {
+    Probe probe = node.action().probe().orElseThrow();
+    try {
+      ActionFacts facts = run.runbook.facts(probe.action(), probe.with());
+      Object result = Values.fromJson(answer.output(), facts.output());
+      boolean happened =
+          Expressions.test(probe.happened(), run.scope.of(node).with("result", result));
+      if (happened) {
+        results.answered(node, new ActionAnswer(new TreeMap<>(), true));
+      } else {
+        didNotHappen(node, Text.of("part.does-not-hold", probe.happened().text()));
+      }
+    } catch (RunbookException e) {
+      askWhatHappened(node, Text.of("probe-cannot-be", e.text()));
+    }
+  }
+
+  /**
+   * A person wants it repeated; of what cannot be repeated blindly that says: it did not happen.
+   */
+  void ordered(Node node) {
+    StepMemory step = run.step(node);
+    step.deadline = Optional.empty();
+    if (step.reset.isPresent()) {
+      resets.cleared(node);
+      return;
+    }
+    switch (run.facts(node).repeat()) {
+      case SAFE, TOKEN -> {}
+      case PROBE, ASK -> step.unknown = false;
+    }
+    repeat(node);
+  }
+
+  /** The lost attempt is repeated, with the same token. */
+  private void repeat(Node node) {
+    StepMemory step = run.step(node);
+    boolean late = step.deadline.map(d -> !run.now.isBefore(d)).orElse(false);
+    if (late && step.unknown) {
+      askWhatHappened(node, Text.of("last-attempt-lost-time"));
+      return;
+    }
+    actions.attempt(node);
+  }
+
+  void probed(Node node, ProbeAnswer answer) {
+    switch (answer) {
+      case ProbeAnswer.Happened happened -> results.answered(node, happened.answer());
+      case ProbeAnswer.DidNotHappen did -> didNotHappen(node, Text.unkeyed(did.because()));
+      case ProbeAnswer.CannotTell cannot -> askWhatHappened(node, Text.unkeyed(cannot.because()));
+    }
+  }
+
+  private void didNotHappen(Node node, Text because) {
+    StepMemory step = run.step(node);
+    step.unknown = false;
+    if (step.attempts == 1) {
+      step.began = false;
+    }
+    if (run.ends.stopping(node)) {
+      run.ends.stopped(node, Text.of("did-not-happen.2", because));
+    } else if (step.reset.isPresent()) {
+      resets.cleared(node);
+    } else {
+      actions.attempt(node);
+    }
+  }
+
+  void probeFailed(Node node, CallFailure failure) {
+    askWhatHappened(node, Text.of("look-effect-failed", failure.message()));
+  }
+
+  void askWhatHappened(Node node, Text because) {
+    run.ends.askWhatHappened(node, StepEnds.withLastSaid(because, run.step(node)));
+  }
+}

@@ -1,0 +1,100 @@
+package dev.tasuki.workflows.interpreter.attempts;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.locks.Locks;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A run that was set back: by a reset in Temporal, or with Temporal's database. What it did after
+ * that point is not in its history any more, so that each change counts as interrupted until its
+ * probe, or a person, has said what became of it. Approvals from before count no more.
+ */
+final class Resets {
+  private final Run run;
+  private final Gatekeeper gates;
+  private final Locks locks;
+
+  Resets(Run run, Gatekeeper gates, Locks locks) {
+    this.run = run;
+    this.gates = gates;
+    this.locks = locks;
+  }
+
+  /** A handler did not act, since it saw a reset that nobody has looked after for this step. */
+  void seen(Node node, String reset) {
+    StepMemory step = run.step(node);
+    boolean news = run.memory.resets.add(reset);
+    step.reset = Optional.of(reset);
+    if (news) {
+      run.note(Text.of("run-set-back-earlier", reset));
+      locks.lost();
+      for (var gate : List.copyOf(run.memory.gates.entrySet())) {
+        voids(run.tree.node(gate.getKey()), gate.getValue());
+      }
+    }
+  }
+
+  private void voids(Node node, GateMemory gate) {
+    switch (gate.state) {
+      case PASSED -> {
+        gate.state = GateMemory.State.CLOSED;
+        gate.resetSince = true;
+      }
+      case OPEN, PREPARING -> {
+        List<String> waiters = List.copyOf(gate.waiters);
+        if (!gate.decisions.isEmpty() && !waiters.isEmpty()) {
+          gates.ask(node, run.tree.node(waiters.getFirst()), List.of(GateMemory.RESET));
+        }
+      }
+      case DENIED, CLOSED -> {}
+    }
+  }
+
+  /** What may be repeated waits for one word of a person; with that word it goes on. */
+  void ask(Node node) {
+    run.ends.hold(
+        node,
+        Hold.Kind.RESET,
+        RunbookError.RUN_RESET,
+        Text.of("run-set-back-earlier-point", run.label(node)),
+        true);
+  }
+
+  /** A person has acknowledged the reset for the whole run. */
+  void acknowledged(Node node) {
+    String reset = run.step(node).reset.orElseThrow();
+    run.memory.acknowledged.add(reset);
+    goOn(run.step(node));
+    for (StepMemory step : List.copyOf(run.memory.steps.values())) {
+      boolean waits = step.hold.map(h -> h.kind() == Hold.Kind.RESET).orElse(false);
+      if (waits && step.reset.equals(Optional.of(reset))) {
+        goOn(step);
+      }
+    }
+  }
+
+  /** It is known that it did not happen, or a person wants it: this step may be tried. */
+  void cleared(Node node) {
+    StepMemory step = run.step(node);
+    step.reset.ifPresent(reset -> step.cleared.add(reset));
+    goOn(step);
+  }
+
+  /** By its way in: under a gate approvers are asked anew. */
+  private static void goOn(StepMemory step) {
+    step.reset = Optional.empty();
+    step.hold = Optional.empty();
+    step.deadline = Optional.empty();
+    step.unknown = false;
+    step.say(Text.EMPTY);
+    step.enter();
+  }
+}

@@ -1,0 +1,149 @@
+package dev.tasuki.workflows.interpreter.attempts;
+
+import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.pause.Frozen;
+import dev.tasuki.protocol.pause.Standstill;
+import dev.tasuki.protocol.pause.SwitchWait;
+import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ServiceCall;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Steps that a switch keeps from acting. Their time stands still; they cost nothing, and try again
+ * when they are told to. That a switch is on again is said by the handler, not here.
+ */
+final class Standstills {
+  private final Run run;
+
+  Standstills(Run run) {
+    this.run = run;
+  }
+
+  /** The attempt that a handler refused is none, unless it had changed something before. */
+  static void count(StepMemory step, Standstill by) {
+    if (by.midway()) {
+      step.began = true;
+    } else {
+      step.turnAway();
+    }
+  }
+
+  /** A handler did not act: the switches are asked to tell when one is on again. */
+  void stopped(Node node, CallFailure failure, Standstill by) {
+    if (by.kind() == Standstill.Kind.FREEZE && !node.aside()) {
+      freeze(node, failure, by);
+      return;
+    }
+    park(node, failure.message(), Optional.of(by));
+    ask(node, by);
+  }
+
+  private void ask(Node node, Standstill by) {
+    run.call(
+        node.path,
+        ServiceCall.SWITCHES,
+        "",
+        new SwitchWait(run.reference, by.revision()),
+        "waits for a switch");
+  }
+
+  /** Responders may let it pass; otherwise it goes on when the freeze ends. */
+  private void freeze(Node node, CallFailure failure, Standstill by) {
+    StepMemory step = run.step(node);
+    step.standstill = Optional.of(by);
+    step.stoppedAt = Optional.of(run.now);
+    boolean unknown = step.unknown;
+    run.ends.hold(node, Hold.Kind.FREEZE, RunbookError.FROZEN, failure.message(), unknown);
+    ask(node, by);
+    by.frozen()
+        .flatMap(Frozen::until)
+        .ifPresent(
+            until ->
+                run.timer(
+                    node.path,
+                    Purpose.FREEZE_ENDS,
+                    Duration.between(run.now, until),
+                    "the freeze " + by.frozen().get().name() + " ends"));
+  }
+
+  /** Nobody waits for the end of a freeze any more. */
+  void forget(String path) {
+    run.dropTimers(Purpose.FREEZE_ENDS, timer -> timer.path().equals(path));
+  }
+
+  /** Whether a switch, or a freeze, is what the step waits for. */
+  static boolean stands(StepMemory step) {
+    return step.phase() instanceof StepPhase.Switched
+        || step.hold.filter(hold -> hold.kind() == Hold.Kind.FREEZE).isPresent();
+  }
+
+  /** The run itself is paused, so that nothing new is begun in it. */
+  void stopped(Node node, Pause pause) {
+    park(node, pause.withWayOn(), Optional.empty());
+  }
+
+  private void park(Node node, Text why, Optional<Standstill> by) {
+    StepMemory step = run.step(node);
+    step.standStill(Run.cut(why, 500));
+    step.standstill = by;
+    step.stoppedAt = Optional.of(run.now);
+  }
+
+  /** Nobody would tell it: a person has to. */
+  void notHeard(Node node, CallFailure failure) {
+    StepMemory step = run.step(node);
+    if (!(step.phase() instanceof StepPhase.Switched)) {
+      return;
+    }
+    Text why = Text.of("nobody-could-be", step.detail(), failure.message());
+    if (node.aside()) {
+      run.ends.fail(node, RunbookError.SWITCHES_UNKNOWN, why, StepState.FAILED);
+    } else {
+      Hold.Kind kind = step.unknown ? Hold.Kind.UNKNOWN : Hold.Kind.STEP;
+      run.ends.hold(node, kind, RunbookError.SWITCHES_UNKNOWN, why, step.unknown);
+    }
+  }
+
+  /** Whether the step is at rest; of what nobody knows the outcome of, responders are asked. */
+  boolean quiet(Node node) {
+    StepMemory step = run.step(node);
+    if (step.unknown && run.facts(node).repeat() != Repeat.SAFE) {
+      run.ends.holdUnknown(node, Text.of("run.lost.switch", run.label(node)));
+      return false;
+    }
+    step.comeToRest();
+    return true;
+  }
+
+  /** The steps that stand still, none of which has to any more. */
+  List<Node> released() {
+    return List.copyOf(run.memory.steps.entrySet()).stream()
+        .filter(entry -> stands(entry.getValue()))
+        .map(entry -> run.tree.node(entry.getKey()))
+        .toList();
+  }
+
+  /** Its time goes on; whether it had begun to act before it was stopped. */
+  boolean resume(StepMemory step) {
+    Duration stood = step.stoppedAt.map(at -> Duration.between(at, run.now)).orElse(Duration.ZERO);
+    step.deadline = step.deadline.map(deadline -> deadline.plus(stood));
+    step.stoppedAt = Optional.empty();
+    step.hold = Optional.empty();
+    step.say(Text.EMPTY);
+    boolean midway = step.standstill.map(Standstill::midway).orElse(false);
+    step.standstill = Optional.empty();
+    return midway;
+  }
+}

@@ -1,0 +1,158 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.TargetRequest;
+import dev.tasuki.protocol.approval.GateProof;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.workflows.interpreter.protocol.CallKind;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Writes the calls of handlers: what to do, in whose name, under which approval and token. */
+public final class ActionCalls {
+  /** From the decision to repeat to the request itself: handed out within a minute, then sent. */
+  private static final Duration TO_ARRIVE = Duration.ofMinutes(2);
+
+  private final Run run;
+
+  ActionCalls(Run run) {
+    this.run = run;
+  }
+
+  /** One attempt of a step as the handler gets it. */
+  public ActionCall of(Node node, StepMemory step) {
+    ActionCall call = of(node, step.input, step);
+    try {
+      return call.keeping(run.scope.keeping(node));
+    } catch (RunbookException e) {
+      // Told before the first attempt; the probe for a lost one goes on without.
+      return call;
+    }
+  }
+
+  public ActionCall of(Node node, SortedMap<String, Object> input, StepMemory step) {
+    return of(node, input, step, step.facts);
+  }
+
+  private ActionCall of(
+      Node node,
+      SortedMap<String, Object> input,
+      StepMemory step,
+      Optional<SortedMap<String, Object>> facts) {
+    return new ActionCall(
+            input,
+            run.target(node),
+            run.reference,
+            run.start.body().mode(),
+            node.path,
+            step.reset.isPresent() ? ActionCall.ANY_GROUP : step.group,
+            Math.max(1, step.attempt),
+            facts,
+            step.hint,
+            node.step instanceof Step.Action && run.tree.changes(node)
+                ? approval(node)
+                : Optional.empty(),
+            node.action().risk(),
+            run.lineage,
+            cleared(node, step))
+        .alertResolvedAt(run.memory.alertResolved)
+        .after(step.turnedAway)
+        .passing(step.pass)
+        .changedBy(changes(node, step));
+  }
+
+  /** By what its inputs, or those of the step that it takes back, differ from what is written. */
+  private List<Signed<CommandRecord>> changes(Node node, StepMemory step) {
+    return node.role == Node.Role.INVERSE
+        ? run.step(node.origin.orElseThrow()).changes
+        : node.aside() ? List.of() : step.changes;
+  }
+
+  /**
+   * What can be repeated without looking goes on after any reset that a person acknowledged. A
+   * token is no such thing: which of them was used last is what a reset takes with it.
+   */
+  private List<String> cleared(Node node, StepMemory step) {
+    SortedSet<String> cleared = new TreeSet<>(step.cleared);
+    if (run.facts(node).repeat() == Repeat.SAFE) {
+      cleared.addAll(run.memory.acknowledged);
+    }
+    return List.copyOf(cleared);
+  }
+
+  /** Whether the target still knows the step's token when the next attempt reaches it. */
+  public boolean remembered(Node node, StepMemory step) {
+    // After a reset nobody knows when it was used first, but not before the run began.
+    Instant since = run.memory.resets.isEmpty() ? step.tokenSince.orElse(run.now) : began();
+    return run.facts(node)
+        .token()
+        .map(life -> !run.now.plus(TO_ARRIVE).isAfter(since.plus(life)))
+        .orElse(false);
+  }
+
+  private Instant began() {
+    return run.memory.started.orElse(run.now);
+  }
+
+  /**
+   * The approval that a change runs under: that of its own last preview, and for what stands aside
+   * that of the step, or the group, that it belongs to.
+   */
+  private Optional<GateProof> approval(Node node) {
+    List<Node> of = node.aside() ? node.outwards() : List.of(node);
+    Optional<StepMemory.Approval> own =
+        of.stream().flatMap(n -> run.step(n).approval.stream()).findFirst();
+    if (own.isPresent()) {
+      return run.gate(run.tree.node(own.get().gate()))
+          .proof(own.get().revision(), node.path, node.aside());
+    }
+    if (!node.aside()) {
+      return Optional.empty();
+    }
+    return node.gatekeeper()
+        .map(run::gate)
+        .filter(gate -> !gate.passages.isEmpty())
+        .flatMap(gate -> gate.proof(gate.passages.lastKey(), node.path, node.aside()));
+  }
+
+  public String look(Purpose purpose, String owner, Node node, SortedMap<String, Object> input) {
+    Step.Action action = node.action();
+    return run.call(
+        owner,
+        purpose,
+        node.path,
+        ActivityNames.lookOf(action.action()),
+        CallKind.LOOK,
+        // A preview sees what is there now, whatever an attempt before it ran on.
+        of(node, input, run.step(node), Optional.empty()),
+        Outbox.Pace.LOOK,
+        "look at what " + run.label(node) + " would do");
+  }
+
+  /**
+   * Asks for the cluster or account that a step works on instead of the run's.
+   *
+   * @throws RunbookException when its name has no value
+   */
+  public String lookUpTarget(ServiceCall call, String owner, Node node) {
+    String name = run.text(node, node.step.cover().target().orElseThrow());
+    return run.call(
+        owner,
+        call,
+        node.path,
+        new TargetRequest(name),
+        "which place " + Run.cut(name, 60) + " is");
+  }
+}

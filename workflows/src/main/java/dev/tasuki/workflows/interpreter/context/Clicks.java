@@ -1,0 +1,39 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+
+/** Counts every click once, and remembers what was said to it. */
+public final class Clicks {
+  private final Run run;
+
+  Clicks(Run run) {
+    this.run = run;
+  }
+
+  public Optional<String> told(String clickId, Person person) {
+    return Optional.ofNullable(run.memory.clicks.get(name(clickId, person)));
+  }
+
+  public void count(String clickId, Person person, Text answer) {
+    run.memory.clicks.put(name(clickId, person), answer.english());
+  }
+
+  private static String name(String clickId, Person person) {
+    return clickId + " " + person.name();
+  }
+
+  public void checkRun(String workflowId, String firstRunId) {
+    if (!workflowId.equals(run.start.body().workflowId())) {
+      throw new RunbookException(
+          RunbookError.USAGE_WRONG,
+          Text.of("run-not-send", run.start.body().workflowId(), workflowId));
+    }
+    if (!firstRunId.equals(run.reference.firstRunId())) {
+      throw new RunbookException(RunbookError.QUESTION_CHANGED, Text.of("meant-earlier-run"));
+    }
+  }
+}

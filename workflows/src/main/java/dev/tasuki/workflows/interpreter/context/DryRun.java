@@ -1,0 +1,137 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.attempt.Look;
+import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.StepReads;
+import dev.tasuki.runbook.outline.StepVisibility;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A dry run: reads read, forms are asked, and of a change its preview stands in for it. What reads
+ * the output of a change that was only looked at is not simulated, and is reported so.
+ *
+ * <p>From the first such change on nothing is waited for, and nothing that does not hold is held
+ * against the run: the target is not what it would be.
+ */
+public final class DryRun {
+  private static final Text PREFIX = Text.of("dry-run");
+
+  private final Run run;
+
+  DryRun(Run run) {
+    this.run = run;
+  }
+
+  public boolean on() {
+    return run.start.body().mode() == Mode.DRY_RUN;
+  }
+
+  /** Whether some change has been passed by already, so that the target is not as it would be. */
+  public boolean begun() {
+    return on() && run.memory.steps.values().stream().anyMatch(step -> step.simulated);
+  }
+
+  /** The step without whose output this one means nothing; empty where it can be taken. */
+  public Optional<String> missing(Node reader) {
+    if (!on()) {
+      return Optional.empty();
+    }
+    return StepReads.of(reader.step).stream()
+        .filter(reference -> !reference.root().equals("state"))
+        .flatMap(reference -> run.scope.meant(reader, reference).stream())
+        .filter(node -> Outline.visibility(node.placed, reader.placed) == StepVisibility.SURE)
+        .filter(this::lacks)
+        .map(node -> node.path)
+        .findFirst();
+  }
+
+  /** Whether a step is over and gave nothing, since it was only looked at, or not even that. */
+  public boolean lacks(Node node) {
+    StepMemory step = run.step(node);
+    boolean gives = StepResults.has(node.step) || node.step instanceof Step.Set;
+    return on() && step.simulated && gives && step.over();
+  }
+
+  /** It cannot be said what it would do. */
+  public void passBy(Node node, Text why) {
+    run.begin(node);
+    run.step(node).simulated = true;
+    run.over(node, StepState.NOT_RUN, Text.of("not-simulated", why));
+  }
+
+  /** The preview of a change is all that becomes of it. */
+  public void looked(Node node, Look look) {
+    StepMemory step = run.step(node);
+    step.simulated = true;
+    step.fidelity = Optional.of(look.fidelity());
+    Text effects =
+        look.effects().isEmpty() ? Text.of("no-effect-named") : Text.join("; ", look.effectTexts());
+    Text seen = Text.of("dry-run.2", word(look.fidelity()), effects);
+    run.over(
+        node,
+        StepState.DONE,
+        node.gate().isPresent() ? Text.join("; ", step.detail(), seen) : seen);
+  }
+
+  /** What would not have been waited for, or held against the run. */
+  public void waived(Node node, Text what) {
+    run.over(node, StepState.DONE, Text.join(": ", PREFIX, what));
+  }
+
+  /** The approval request that a gate would ask, in words; empty where there is none. */
+  public void shown(Node node) {
+    GateMemory gate = run.gate(node);
+    gate.state = GateMemory.State.PASSED;
+    gate.passed = Optional.of(run.now);
+    Text who =
+        gate.policy.map(p -> ValueText.approvers(p.approvals())).orElse(Text.of("step.nobody"));
+    run.sayOfWaiters(gate, Text.of("would-ask", PREFIX, who, gate.ask));
+  }
+
+  /** A gate whose approval request could not even be prepared. */
+  public void notShown(Node node, Text why) {
+    shown(node);
+    run.sayOfWaiters(run.gate(node), Text.of("question-could-not", PREFIX, why));
+  }
+
+  /** Whether the detail of a step says that its gate could not have asked. */
+  public static boolean couldNotAsk(Text detail) {
+    return detail.argumentOf("question-could-not", 1).isPresent();
+  }
+
+  /** How many changes were looked at, how well, and what could not be. */
+  public Text summary() {
+    Map<Fidelity, Integer> looked = new EnumMap<>(Fidelity.class);
+    int passedBy = 0;
+    for (StepMemory step : run.memory.steps.values()) {
+      if (step.fidelity.isPresent()) {
+        looked.merge(step.fidelity.get(), 1, Integer::sum);
+      } else if (step.simulated) {
+        passedBy++;
+      }
+    }
+    Text changes =
+        Text.of(
+            "full-permission-only",
+            looked.getOrDefault(Fidelity.FULL, 0),
+            looked.getOrDefault(Fidelity.PERMISSION_ONLY, 0),
+            looked.getOrDefault(Fidelity.NONE, 0));
+    return passedBy == 0
+        ? Text.of("dry-run-nothing-changed-changes", changes)
+        : Text.of(passedBy == 1 ? "dry-run-nothing" : "dry-run-nothing-changed", changes, passedBy);
+  }
+
+  private static String word(Fidelity fidelity) {
+    return Json.write(fidelity).replace("\"", "");
+  }
+}

@@ -1,0 +1,147 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.runbook.definition.Gate;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.AskedApprovers;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.pinned.ActionFacts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** One step at its place, in one item of every loop around it. */
+public final class Node {
+  public final String path;
+
+  /** Of an inverse from the catalogue and of an item: that of the step that it belongs to. */
+  public final PlacedStep placed;
+
+  public final Step step;
+  public final Role role;
+  public final Frame frame;
+  public final int depth;
+
+  /** Around it in the same list; absent at the top of the body, an undo, a finally or a guard. */
+  final Optional<Node> parent;
+
+  /** The step that it undoes, comes finally after, or guards; also of all inside. */
+  public final Optional<Node> origin;
+
+  /** Which branch or case of its parent it stands in. */
+  public final int part;
+
+  public final List<Node> children = new ArrayList<>();
+  public final List<Node> undo = new ArrayList<>();
+  public final List<Node> lastly = new ArrayList<>();
+
+  /** Among the steps of the body; of no meaning for what stands aside. */
+  public int position;
+
+  /** Of its action, once they were asked for. */
+  public Optional<ActionFacts> facts = Optional.empty();
+
+  /** What a step is there for. */
+  public enum Role {
+    BODY,
+    /** All steps of one item of a loop. */
+    ITEM,
+    UNDO,
+    /** The catalogue's: takes the inputs with which the step that it undoes really ran. */
+    INVERSE,
+    FINALLY,
+    GUARD
+  }
+
+  Node(
+      String path,
+      PlacedStep placed,
+      Step step,
+      Role role,
+      Frame frame,
+      int depth,
+      Optional<Node> parent,
+      Optional<Node> origin,
+      int part) {
+    this.path = path;
+    this.placed = placed;
+    this.step = step;
+    this.role = role;
+    this.frame = frame;
+    this.depth = depth;
+    this.parent = parent;
+    this.origin = origin;
+    this.part = part;
+  }
+
+  /** A step that undoes or guards this one. */
+  Node beside(String path, PlacedStep placed, Step step, Role role) {
+    return new Node(
+        path, placed, step, role, frame, depth + 1, Optional.empty(), Optional.of(this), 0);
+  }
+
+  /** Whether it runs outside of the body's order: as undo, finally or guard. */
+  public boolean aside() {
+    return origin.isPresent();
+  }
+
+  /** Whether it takes back, or comes after, something. */
+  public boolean unwinding() {
+    return aside() && role != Role.GUARD;
+  }
+
+  /** Whether it stands for all steps of one item of a loop. */
+  public boolean item() {
+    return parent.map(p -> p.step instanceof Step.Loop).orElse(false);
+  }
+
+  /** Only of a step that is an action. */
+  public Step.Action action() {
+    return (Step.Action) step;
+  }
+
+  /** Whether it is an action that responders carry out. */
+  public boolean task() {
+    return AskedApprovers.isTask(step);
+  }
+
+  public int order() {
+    return placed.order();
+  }
+
+  /** Its own gate; what stands aside is covered by the gate of its step. */
+  public Optional<Gate> gate() {
+    return aside() || role == Role.ITEM ? Optional.empty() : step.gate();
+  }
+
+  /** The innermost gate that covers it: its own, or that of a group around it. */
+  public Optional<Node> gatekeeper() {
+    if (gate().isPresent()) {
+      return Optional.of(this);
+    }
+    return around().flatMap(Node::gatekeeper);
+  }
+
+  /** The step around it, or the one that it stands aside of. */
+  public Optional<Node> around() {
+    return parent.or(() -> origin);
+  }
+
+  /** Itself and all around it, innermost first. */
+  public List<Node> outwards() {
+    List<Node> all = new ArrayList<>();
+    Optional<Node> at = Optional.of(this);
+    while (at.isPresent()) {
+      all.add(at.get());
+      at = at.get().around();
+    }
+    return all;
+  }
+
+  public boolean inside(Node ancestor) {
+    return this == ancestor || parent.map(p -> p.inside(ancestor)).orElse(false);
+  }
+
+  public boolean root() {
+    return parent.isEmpty() && origin.isEmpty();
+  }
+}

@@ -1,0 +1,163 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.protocol.CallKind;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** What a run wants done in this turn, and what it has under way. */
+public class Outbox {
+  static final int SUMMARY_CHARACTERS = 120;
+
+  public final RunMemory memory;
+  public final List<RunOrder> orders = new ArrayList<>();
+  public Instant now;
+
+  Outbox(RunMemory memory, Instant now) {
+    this.memory = memory;
+    this.now = now;
+  }
+
+  public String call(
+      String path,
+      Purpose purpose,
+      String subject,
+      String activity,
+      CallKind kind,
+      Object input,
+      Pace pace,
+      String summary) {
+    String id = enter(path, purpose, subject, Optional.empty(), "");
+    orders.add(
+        new RunOrder.Call(
+            id,
+            activity,
+            kind,
+            input,
+            pace.attempt(),
+            pace.heartbeat(),
+            pace.total(),
+            cut(summary, SUMMARY_CHARACTERS)));
+    return id;
+  }
+
+  public String call(String path, ServiceCall call, String subject, Object input, String summary) {
+    Pace pace = new Pace(call.attempt, Duration.ZERO, call.total);
+    return call(path, call.purpose, subject, call.activity, call.kind, input, pace, summary);
+  }
+
+  /** What is under way for a purpose, by id; a copy. */
+  private SortedMap<String, RunMemory.Pending> pending(Purpose purpose) {
+    SortedMap<String, RunMemory.Pending> found = new TreeMap<>(memory.pending);
+    found.values().removeIf(pending -> pending.purpose() != purpose);
+    return found;
+  }
+
+  /** Workflow ids of the children that are under way. */
+  public List<String> children() {
+    return pending(Purpose.CHILD).values().stream().map(RunMemory.Pending::subject).toList();
+  }
+
+  public void dropTimers(Purpose purpose, Predicate<RunMemory.Pending> which) {
+    pending(purpose).entrySet().stream()
+        .filter(timer -> which.test(timer.getValue()))
+        .forEach(timer -> dropTimer(timer.getKey()));
+  }
+
+  public String timer(String path, Purpose purpose, Duration duration, String summary) {
+    return timer(path, purpose, "", duration, summary);
+  }
+
+  public String timer(
+      String path, Purpose purpose, String subject, Duration duration, String summary) {
+    String said = cut(summary, SUMMARY_CHARACTERS);
+    String id = enter(path, purpose, subject, Optional.of(now.plus(duration)), said);
+    orders.add(startTimer(id, duration, said));
+    return id;
+  }
+
+  private static RunOrder startTimer(String id, Duration duration, String summary) {
+    boolean past = duration.compareTo(Duration.ofMillis(1)) < 0;
+    return new RunOrder.StartTimer(id, past ? Duration.ofMillis(1) : duration, summary);
+  }
+
+  /** Timers end with the execution that started them; what is left of them is started anew. */
+  public void startTimersAgain() {
+    memory.pending.forEach(
+        (id, pending) ->
+            pending
+                .due()
+                .ifPresent(
+                    due ->
+                        orders.add(startTimer(id, Duration.between(now, due), pending.summary()))));
+  }
+
+  private String enter(
+      String path, Purpose purpose, String subject, Optional<Instant> due, String summary) {
+    memory.sequence++;
+    String id =
+        (path.isEmpty() ? "run" : path)
+            + ":"
+            + Json.write(purpose).replace("\"", "")
+            + ":"
+            + memory.sequence;
+    memory.pending.put(id, new RunMemory.Pending(path, purpose, subject, due, summary));
+    return id;
+  }
+
+  public void dropTimer(String id) {
+    if (memory.pending.remove(id) != null) {
+      orders.add(new RunOrder.CancelTimer(id));
+    }
+  }
+
+  /** Asks a call to stop and forgets it; only for those that change nothing. */
+  public void dropCall(String id) {
+    if (memory.pending.remove(id) != null) {
+      orders.add(new RunOrder.CancelCall(id));
+    }
+  }
+
+  public String child(
+      String path, StartRecord start, PinnedRunbook runbook, boolean await, String summary) {
+    String id = enter(path, Purpose.CHILD, start.workflowId(), Optional.empty(), "");
+    orders.add(
+        new RunOrder.StartChild(id, start, runbook, await, cut(summary, SUMMARY_CHARACTERS)));
+    return id;
+  }
+
+  /**
+   * The times of a call.
+   *
+   * @param total as {@link RunOrder.Call#total}
+   */
+  public record Pace(Duration attempt, Duration heartbeat, Duration total) {
+    public static final Pace LOOK =
+        new Pace(Duration.ofMinutes(1), Duration.ZERO, Duration.ofMinutes(5));
+  }
+
+  /**
+   * Not {@code ShortText}: approval requests that were cut here stand in digests, which replay must
+   * repeat.
+   */
+  public static String cut(String text, int characters) {
+    String line = text.replace('\n', ' ').replace('\r', ' ').strip();
+    return line.length() <= characters ? line : line.substring(0, characters - 1) + "…";
+  }
+
+  public static Text cut(Text text, int characters) {
+    return text.oneLine().cut(characters);
+  }
+}

@@ -1,0 +1,399 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.Values;
+import dev.tasuki.workflows.interpreter.state.FormMemory;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** What the parts of the machine share: the run's facts, its memory, and this turn's orders. */
+public final class Run extends Outbox {
+  private static final int MOST_NOTES = 20;
+
+  private static final int DETAIL_CHARACTERS = 500;
+
+  public final PinnedRunbook runbook;
+  public final Signed<StartRecord> start;
+  public final RunReference reference;
+  public final Lineage lineage;
+  public final StepTree tree;
+  public final StepBindings scope;
+  public final DryRun dryRun;
+  public final ActionCalls calls;
+  public final StepEnds ends;
+  public final ResultReaders readers;
+  public final Clicks clicks;
+  public final Receivers receivers;
+
+  /** Paths of steps that were held, some of which may have gone on. */
+  private final SortedSet<String> mayBeHeld = new TreeSet<>();
+
+  /** Something was let go that others wait for: go through the tree once more. */
+  public boolean again;
+
+  public Run(
+      PinnedRunbook runbook,
+      Signed<StartRecord> start,
+      RunReference reference,
+      Lineage lineage,
+      RunMemory memory,
+      Instant now) {
+    super(memory, now);
+    this.runbook = runbook;
+    this.start = start;
+    this.reference = reference;
+    this.lineage = lineage;
+    this.tree = new StepTree(runbook, memory);
+    this.scope = new StepBindings(this);
+    this.dryRun = new DryRun(this);
+    this.calls = new ActionCalls(this);
+    this.ends = new StepEnds(this);
+    this.readers = new ResultReaders(this);
+    this.clicks = new Clicks(this);
+    this.receivers = new Receivers(this);
+    mayBeHeld.addAll(memory.steps.keySet());
+  }
+
+  public StepMemory step(Node node) {
+    return memory.steps.computeIfAbsent(node.path, _ -> new StepMemory());
+  }
+
+  void hold(Node node, Hold hold) {
+    step(node).holdFor(hold);
+    mayBeHeld.add(node.path);
+  }
+
+  /** What waits for a person's order, by path. */
+  public SortedMap<String, Hold> holds() {
+    SortedMap<String, Hold> holds = new TreeMap<>();
+    for (String path : mayBeHeld) {
+      Optional.ofNullable(memory.steps.get(path))
+          .flatMap(step -> step.hold)
+          .ifPresent(hold -> holds.put(path, hold));
+    }
+    mayBeHeld.retainAll(holds.keySet());
+    return holds;
+  }
+
+  public GateMemory gate(Node node) {
+    return memory.gates.computeIfAbsent(node.path, _ -> new GateMemory());
+  }
+
+  /** Sets the detail of each step that waits at a gate. */
+  public void sayOfWaiters(GateMemory gate, Text detail) {
+    gate.waiters.forEach(waiter -> step(tree.node(waiter)).say(detail));
+  }
+
+  public FormMemory form(Node node) {
+    return memory.forms.computeIfAbsent(node.path, _ -> new FormMemory());
+  }
+
+  public ActionFacts facts(Node node) {
+    return tree.facts(node);
+  }
+
+  /** Whether a step may begin something: what stands aside may as long as the run is open. */
+  public boolean goesOn(Node node) {
+    boolean open = memory.outcome.isEmpty();
+    return node.unwinding() ? open : open && memory.ending.isEmpty();
+  }
+
+  /** Whether nothing new may be begun. */
+  public boolean paused() {
+    return memory.pause.isPresent();
+  }
+
+  /** The place that a step works on. */
+  public Target target(Node node) {
+    return node.outwards().stream()
+        .flatMap(n -> step(n).target.stream())
+        .findFirst()
+        .orElse(start.body().target());
+  }
+
+  public boolean targetUnknown(Node node) {
+    return node.step.cover().target().isPresent() && step(node).target.isEmpty();
+  }
+
+  /** Whether the step, or one inside, waits for a person's order. */
+  public boolean held(Node node) {
+    return step(node).phase() instanceof StepPhase.Holding
+        || node.children.stream().anyMatch(this::held);
+  }
+
+  /** Whether the runbook says what must still be true, and the run keeps to it. */
+  public boolean hasPremise() {
+    return memory.follows(RuleChange.PREMISE_IS_READ) && tree.premise().isPresent();
+  }
+
+  /** What must still be true is read anew, if the run still rests on it. */
+  public void readPremise() {
+    if (hasPremise()) {
+      memory.premise.asked++;
+      again = true;
+    }
+  }
+
+  /** What users are told of an alert that is over. */
+  public Optional<Text> alertOver() {
+    return memory.alertResolved.flatMap(
+        at ->
+            start
+                .body()
+                .alert()
+                .map(
+                    alert ->
+                        Text.of(
+                            "alert-resolved-since",
+                            alert.name(),
+                            at.truncatedTo(ChronoUnit.SECONDS))));
+  }
+
+  /** Whether something is under way in there. */
+  public boolean busy(Node node) {
+    return memory.pending.values().stream()
+        .anyMatch(
+            pending ->
+                pending.purpose() != Purpose.GROUP_LATE
+                    && tree.find(pending.path()).map(n -> n.inside(node)).orElse(false));
+  }
+
+  /** What takes a change back is known before it begins. */
+  public void registerUndo(Node node) {
+    UndoState state = node.undo.isEmpty() ? UndoState.NONE : UndoState.REGISTERED;
+    memory.push(RunMemory.Undoable.Kind.UNDO, node.path, state);
+  }
+
+  /** The entry of what a step leaves behind when it is left. */
+  public Optional<RunMemory.Undoable> lastly(Node node) {
+    return memory.stack.stream()
+        .filter(e -> e.kind == RunMemory.Undoable.Kind.FINALLY && e.path.equals(node.path))
+        .findFirst();
+  }
+
+  /** The approvals of every gate around a step, outermost first. */
+  public List<Signed<DecisionRecord>> decisions(Node node) {
+    List<Signed<DecisionRecord>> all =
+        node.around().map(p -> new ArrayList<>(decisions(p))).orElseGet(ArrayList::new);
+    if (node.gate().isPresent()) {
+      gate(node).decisions.stream()
+          .filter(d -> d.body().verdict() == Verdict.APPROVE)
+          .forEach(all::add);
+    }
+    return all;
+  }
+
+  // Expressions and words.
+
+  /** Inputs rendered, with those that responders changed; absent optionals left out. */
+  public SortedMap<String, Object> inputs(Node node, SortedMap<String, Object> with) {
+    if (node.role == Node.Role.INVERSE) {
+      return tree.inverse(node).inputs(step(node.origin.orElseThrow()).input);
+    }
+    SortedMap<String, Object> changed = step(node).changed();
+    SortedMap<String, Object> written = new TreeMap<>(with);
+    written.keySet().removeAll(changed.keySet());
+    SortedMap<String, Object> input = scope.render(node, written);
+    input.putAll(changed);
+    return input;
+  }
+
+  public Duration duration(Node node, Template template) {
+    return Values.duration(Expressions.renderNeeded(template, scope.of(node)));
+  }
+
+  public String text(Node node, Template template) {
+    // Every title is written whenever the run is shown, and most are plain text.
+    return template.text().contains("${")
+        ? Expressions.text(template, scope.forTemplates(node, template.text()))
+        : template.text();
+  }
+
+  /** The step in a few words: its title, or its name and what it works on. */
+  public String label(Node node) {
+    Optional<Template> title = node.step.head().title();
+    if (title.isPresent()) {
+      try {
+        return cut(text(node, title.get()), SUMMARY_CHARACTERS);
+      } catch (RunbookException e) {
+        // What the title speaks of is not known yet; the name is.
+        return node.path;
+      }
+    }
+    String name = node.path.isEmpty() ? runbook.definition().title() : node.path;
+    if (node.item()) {
+      List<Object> items = node.parent.flatMap(loop -> step(loop).items).orElse(List.of());
+      return cut(name + " " + ValueText.of(items.get(node.part)), SUMMARY_CHARACTERS);
+    }
+    if (!(node.step instanceof Step.Action)) {
+      return name;
+    }
+    StepMemory step = step(node);
+    String targets =
+        String.join(
+            " ",
+            facts(node).targetFields().stream()
+                .filter(f -> step.input.containsKey(f))
+                .map(f -> String.valueOf(step.input.get(f)))
+                .toList());
+    return cut(targets.isEmpty() ? name : name + " " + targets, SUMMARY_CHARACTERS);
+  }
+
+  // Ends of steps and of the run.
+
+  /** Its end is known; what comes finally runs first, unless the run is on its way out. */
+  public void over(Node node, StepState state, Text detail) {
+    StepMemory step = step(node);
+    if (!node.aside() && memory.ending.isEmpty() && lastly(node).isPresent()) {
+      step.leave(state, cut(detail, DETAIL_CHARACTERS));
+      dropLateTimer(step);
+    } else {
+      settle(node, state, detail);
+    }
+  }
+
+  public void settle(Node node, StepState state, Text detail) {
+    StepMemory step = step(node);
+    step.end(state, cut(detail, DETAIL_CHARACTERS), now);
+    dropLateTimer(step);
+  }
+
+  private void dropLateTimer(StepMemory step) {
+    step.lateTimer.ifPresent(this::dropTimer);
+    step.lateTimer = Optional.empty();
+  }
+
+  /** The run is going to end; the first reason stands. */
+  public void end(RunState outcome, Text message, boolean undo) {
+    if (memory.ending.isEmpty()) {
+      memory.ending = Optional.of(new RunMemory.Ending(outcome, message, undo, false));
+      dontLeave();
+    }
+  }
+
+  /** A person wants it to end: what runs is asked to stop. */
+  public void stop(RunState outcome, Text message, boolean undo) {
+    Optional<RunMemory.Ending> before = memory.ending;
+    memory.ending =
+        Optional.of(
+            before
+                .map(
+                    e ->
+                        new RunMemory.Ending(
+                            e.outcome(), Text.join(" ", e.messageText(), message), undo, true))
+                .orElseGet(() -> new RunMemory.Ending(outcome, message, undo, true)));
+    dontLeave();
+  }
+
+  /** What comes finally, and has not begun, is left to the unwinding, in its order. */
+  private void dontLeave() {
+    for (Node node : tree.body()) {
+      if (step(node).phase() instanceof StepPhase.Leaving left
+          && lastly(node).map(e -> e.state == UndoState.REGISTERED).orElse(false)) {
+        settle(node, left.state(), left.detailText());
+      }
+    }
+  }
+
+  // What is left when the run, or a group that is late, is left.
+
+  /** Everything in there that is not over stays as it is, for good. */
+  public void leaveInside(Node node) {
+    node.children.forEach(this::leave);
+  }
+
+  /** The same for a step with all inside. */
+  public void leave(Node node) {
+    StepMemory step = step(node);
+    if (!step.over()) {
+      boolean entered = step.phase() instanceof StepPhase.Inside;
+      leaveInside(node);
+      settle(node, left(step, entered), step.detail().isEmpty() ? plan(node) : step.detail());
+    }
+  }
+
+  private StepState left(StepMemory step, boolean entered) {
+    if (step.unknown) {
+      return StepState.UNKNOWN;
+    }
+    if (step.state() == StepState.DENIED) {
+      return StepState.DENIED;
+    }
+    if (entered) {
+      boolean good = memory.ending.map(e -> e.outcome().good()).orElse(false);
+      return good ? StepState.DONE : StepState.FAILED;
+    }
+    return step.began || step.state() == StepState.HELD ? StepState.FAILED : StepState.NOT_RUN;
+  }
+
+  private static Text plan(Node node) {
+    return node.step instanceof Step.Action action
+        ? Text.of("would-run", action.action())
+        : Text.EMPTY;
+  }
+
+  public void begin(Node node) {
+    StepMemory step = step(node);
+    if (step.started.isEmpty()) {
+      step.started = Optional.of(now);
+    }
+  }
+
+  /** Another runbook is shown to users, with the exact command that starts it. */
+  public void propose(Node node, String runbookId, SortedMap<String, Object> with) {
+    SortedMap<String, Object> parameters = start.body().forExecution(scope.render(node, with));
+    StringBuilder command = new StringBuilder("./tasuki start " + runbookId);
+    Target target = target(node);
+    if (!target.kind().equals("none")) {
+      command.append(" --target ").append(target.name());
+    }
+    parameters.forEach(
+        (name, value) ->
+            command.append(" -p ").append(ValueText.shell(name + "=" + ValueText.of(value))));
+    memory.proposals.add(new RunView.Proposal(runbookId, parameters, command + " --mode execute"));
+  }
+
+  public void note(Text note) {
+    List<String> notes = Text.inEnglish(memory.notes());
+    if (notes.contains(note.english())) {
+      return;
+    }
+    if (notes.size() < MOST_NOTES) {
+      memory.addNote(cut(note, 300));
+    } else if (notes.size() == MOST_NOTES && memory.follows(RuleChange.SAYS_NOTES_ARE_CUT)) {
+      memory.addNote(Text.of("notes-left-out", MOST_NOTES));
+    }
+  }
+}

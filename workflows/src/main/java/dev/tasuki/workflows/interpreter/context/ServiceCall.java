@@ -1,0 +1,35 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.workflows.interpreter.protocol.CallKind;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import java.time.Duration;
+
+/** The activities that serve the interpreter itself and are no action of a runbook. */
+public enum ServiceCall {
+  GATE_POLICY(Purpose.GATE_POLICY, ActivityNames.GATE_POLICY, CallKind.POLICY, 10, 5),
+  PLACE(Purpose.PLACE, ActivityNames.TARGET, CallKind.PLACE, 10, 5),
+  GATE_PLACE(Purpose.GATE_PLACE, ActivityNames.TARGET, CallKind.PLACE, 10, 5),
+  LOCK(Purpose.LOCK, ActivityNames.LOCK, CallKind.LOCK, 10, 5),
+  SWITCHES(Purpose.SWITCHES, ActivityNames.SWITCHES, CallKind.SWITCHES, 10, 5),
+  EVIDENCE(Purpose.EVIDENCE, ActivityNames.EVIDENCE, CallKind.EVIDENCE, 20, 5),
+  PAGE(Purpose.PAGE, ActivityNames.PAGE, CallKind.PAGE, 20, 5),
+  CANCELLER(Purpose.CANCELLER, ActivityNames.CANCELLER, CallKind.CANCELLER, 15, 2),
+  /** Long, since a review that is never asked for is one that never happens. */
+  REVIEW(Purpose.REVIEW, ActivityNames.REVIEW, CallKind.REVIEW, 20, 60);
+
+  final Purpose purpose;
+  final String activity;
+  final CallKind kind;
+  final Duration attempt;
+  final Duration total;
+
+  ServiceCall(
+      Purpose purpose, String activity, CallKind kind, int attemptSeconds, int totalMinutes) {
+    this.purpose = purpose;
+    this.activity = activity;
+    this.kind = kind;
+    this.attempt = Duration.ofSeconds(attemptSeconds);
+    this.total = Duration.ofMinutes(totalMinutes);
+  }
+}

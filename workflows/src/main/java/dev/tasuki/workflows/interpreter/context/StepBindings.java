@@ -1,0 +1,295 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.Keeping;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.expression.Bindings;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runbook.expression.Reference;
+import dev.tasuki.runbook.expression.References;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.outline.StepVisibility;
+import dev.tasuki.runbook.parameter.ParameterValues;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.values.type.Kept;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** What expressions see: which steps is for the {@link Outline} to say, their values are here. */
+public final class StepBindings {
+  private final Run run;
+  private final StepResults results;
+  private final SortedMap<String, Object> parameters;
+
+  StepBindings(Run run) {
+    this.run = run;
+    this.results = new StepResults(run);
+    this.parameters = ParameterValues.bind(run.runbook.definition(), run.start.body().parameters());
+  }
+
+  public StepResults results() {
+    return results;
+  }
+
+  /** Everything but {@code result} for the own keys of a step. */
+  public Bindings of(Node reader) {
+    return bind(
+        reader, reader.frame, placed -> Outline.visibility(placed, reader.placed), _ -> true);
+  }
+
+  /** The same for these templates alone: parameters that they do not name are not worked out. */
+  Bindings forTemplates(Node reader, Object templates) {
+    List<String> names =
+        References.ofTemplates(templates).stream()
+            .filter(one -> one.isOf("params"))
+            .map(Reference::name)
+            .toList();
+    return bind(
+        reader,
+        reader.frame,
+        placed -> Outline.visibility(placed, reader.placed),
+        name -> names.contains(name) || names.contains(""));
+  }
+
+  /** For what is evaluated when the body of a block, an item or the whole run is at its end. */
+  public Bindings atEnd(Node around, Frame inside) {
+    return bind(
+        around, inside, placed -> Outline.visibilityAtEnd(placed, around.placed), _ -> true);
+  }
+
+  private Bindings bind(
+      Node reader,
+      Frame frame,
+      Function<PlacedStep, StepVisibility> visibility,
+      Predicate<String> wanted) {
+    SortedMap<String, Object> variables = new TreeMap<>();
+    List<Frame> frames = new ArrayList<>();
+    for (Optional<Frame> at = Optional.of(frame); at.isPresent(); at = at.get().outer) {
+      frames.add(at.get());
+      item(at.get()).ifPresent(i -> variables.putIfAbsent(i.name(), i.value()));
+    }
+    VisibleSteps seen = new VisibleSteps(run, results, frames, visibility);
+    variables.put("params", parameters(frame, wanted));
+    variables.put("steps", seen.steps());
+    variables.put("state", seen.states());
+    variables.putIfAbsent("failure", seen.failures());
+    variables.put("vars", seen.vars());
+    variables.put("run", runVariable());
+    variables.put("target", targetVariable(run.target(reader)));
+    variables.put("now", run.now);
+    reader
+        .origin
+        .filter(_ -> reader.role == Node.Role.UNDO)
+        .ifPresent(origin -> variables.put("input", run.step(origin).input));
+    return new Bindings(variables, run.memory.follows(RuleChange.OPTIONALS_COUNT_AS_VALUES));
+  }
+
+  private record Item(String name, Object value) {}
+
+  private Optional<Item> item(Frame frame) {
+    if (frame.kind != Frame.Kind.ITEM) {
+      return Optional.empty();
+    }
+    Node item = frame.owner.orElseThrow();
+    Node loop = item.parent.orElseThrow();
+    Object value = run.step(loop).items.orElseThrow().get(item.part);
+    return Optional.of(new Item(((Step.Loop) loop.step).as(), Kept.read(value)));
+  }
+
+  private SortedMap<String, Object> parameters(Frame frame, Predicate<String> wanted) {
+    Node owner = frame.owner.orElse(run.tree.root());
+    return switch (frame.kind) {
+      case WHOLE -> parameters;
+      case BLOCK -> ofBlock(owner, (Step.Block) owner.step, wanted);
+      case GUARD -> ParameterValues.bind(run.tree.guard(owner).parameters(), run.step(owner).input);
+      case ITEM -> parameters(frame.withParameters(), wanted);
+    };
+  }
+
+  private SortedMap<String, Object> ofBlock(Node node, Step.Block block, Predicate<String> wanted) {
+    StepMemory step = run.step(node);
+    if (step.entered) {
+      return ParameterValues.bind(block.parameters(), step.input);
+    }
+    // Asked for before it is entered, by a gate: as far as it is known.
+    SortedMap<String, Object> known = new TreeMap<>();
+    block
+        .with()
+        .forEach(
+            (name, tree) -> {
+              try {
+                if (wanted.test(name)) {
+                  known.put(name, Expressions.renderTree(tree, forTemplates(node, tree)));
+                }
+              } catch (RunbookException e) {
+                // Depends on a step that has not run; the gate shows it as known later.
+                known.remove(name);
+              }
+            });
+    return ParameterValues.bind(
+        block.parameters(), ParameterValues.check(block.parameters(), known).values());
+  }
+
+  private SortedMap<String, Object> runVariable() {
+    StartRecord start = run.start.body();
+    SortedMap<String, Object> variable = new TreeMap<>();
+    variable.put("id", start.workflowId());
+    variable.put("runbook", run.runbook.definition().id());
+    variable.put("requester", start.requester().name());
+    variable.put("mode", start.mode().word());
+    variable.put("started", run.memory.started.orElse(start.at()));
+    variable.put("reason", start.reason());
+    variable.put("drill", start.occasion().map(Occasion::drill).orElse(false));
+    variable.put("incident", start.occasion().map(Occasion::incident).orElse(""));
+    return variable;
+  }
+
+  private static SortedMap<String, Object> targetVariable(Target target) {
+    SortedMap<String, Object> variable = new TreeMap<>();
+    variable.put("name", target.name());
+    variable.put("kind", target.kind());
+    variable.put("account", target.account());
+    variable.put("region", target.region());
+    variable.put("environment", target.environment());
+    variable.put("id", target.id().orElse(""));
+    variable.put("eks", target.eks().orElse(""));
+    return variable;
+  }
+
+  /**
+   * What the handler reduces the answer to, with all that this reads.
+   *
+   * @throws RunbookException when something of it has no value
+   */
+  public Optional<Keeping> keeping(Node node) {
+    Step.Action action = node.action();
+    if (action.keep().isEmpty() && action.evidence().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<String> evidence = action.evidence().map(_ -> title(node));
+    return Optional.of(new Keeping(action.keep(), read(node, action.keep().values()), evidence));
+  }
+
+  /** Under which the evidence of a step is sealed. */
+  public String title(Node node) {
+    return Run.cut(run.text(node, node.action().evidence().orElseThrow()), 200);
+  }
+
+  /** What some expressions of a step read, without {@code result}, as {@link Kept} writes it. */
+  private SortedMap<String, Object> read(Node reader, Collection<Expression> expressions) {
+    SortedMap<String, Object> all = of(reader).variables();
+    SortedMap<String, Object> used = new TreeMap<>();
+    SortedSet<String> whole = new TreeSet<>();
+    for (Expression expression : expressions) {
+      for (Reference reference : References.of(expression.text())) {
+        String root = reference.root();
+        Object value = all.get(root);
+        if (value == null || whole.contains(root)) {
+          continue;
+        }
+        if (reference.name().isEmpty() || !(value instanceof Map<?, ?> map)) {
+          whole.add(root);
+          used.put(root, value);
+        } else {
+          used.put(root, part(map, reference.name(), used.get(root)));
+        }
+      }
+    }
+    used.replaceAll((_, value) -> Kept.write(value));
+    return used;
+  }
+
+  /** Of a map of names only what is named, and what was named before. */
+  private static Object part(Map<?, ?> map, String name, @Nullable Object before) {
+    SortedMap<String, Object> part = byName(before);
+    Object one = map.get(name);
+    if (one != null) {
+      part.put(name, one);
+    }
+    return part;
+  }
+
+  // Who reads whom.
+
+  /** The step that a reader means by a name: of {@code steps}, {@code state} or {@code vars}. */
+  public Optional<Node> meant(Node reader, Reference reference) {
+    boolean variable = reference.root().equals("vars");
+    if (!variable && !List.of("steps", "state", "failure").contains(reference.root())) {
+      return Optional.empty();
+    }
+    for (Optional<Frame> at = Optional.of(reader.frame); at.isPresent(); at = at.get().outer) {
+      Frame here = at.get();
+      List<Node> named = variable ? here.setting(reference.name()) : here.named(reference.name());
+      for (Node node : named) {
+        if (Outline.visibility(node.placed, reader.placed).visible()) {
+          return Optional.of(node);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** What a JSON tree with templates, or an expression, names. */
+  public static SortedSet<Reference> read(Object tree) {
+    return tree instanceof Expression expression
+        ? References.of(expression.text())
+        : References.ofTemplates(tree);
+  }
+
+  /**
+   * What a block, a guard or a runbook is given, checked and complete.
+   *
+   * @throws RunbookException saying everything that is wrong with it
+   */
+  public static SortedMap<String, Object> given(
+      List<Parameter> parameters, SortedMap<String, Object> with, Bindings around) {
+    SortedMap<String, Object> given = byName(Expressions.renderTree(with, around));
+    ParameterValues.Checked checked = ParameterValues.check(parameters, given);
+    if (!checked.ok()) {
+      throw new RunbookException(
+          RunbookError.PARAMETER_INVALID,
+          String.join(
+              "; ", checked.complaints().stream().map(ParameterValues.Complaint::text).toList()));
+    }
+    return new TreeMap<>(checked.values());
+  }
+
+  public static SortedMap<String, Object> evaluate(
+      SortedMap<String, Expression> expressions, Bindings bindings) {
+    SortedMap<String, Object> values = new TreeMap<>();
+    expressions.forEach((name, value) -> values.put(name, Expressions.evaluate(value, bindings)));
+    return values;
+  }
+
+  /** Templates by name, rendered; absent optionals are left out. */
+  public SortedMap<String, Object> render(Node reader, SortedMap<String, Object> templates) {
+    return byName(Expressions.renderTree(templates, of(reader)));
+  }
+
+  /** The entries of a JSON object; none of any other value. */
+  public static SortedMap<String, Object> byName(@Nullable Object json) {
+    SortedMap<String, Object> entries = new TreeMap<>();
+    if (json instanceof Map<?, ?> map) {
+      map.forEach((name, value) -> entries.put(String.valueOf(name), value));
+    }
+    return entries;
+  }
+}

@@ -1,0 +1,213 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Until;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** How steps fail, are held, or come to rest. */
+public final class StepEnds {
+  private final Run run;
+  private final WaysOn ways;
+
+  StepEnds(Run run) {
+    this.run = run;
+    this.ways = new WaysOn(run);
+  }
+
+  /** A step that was to come to rest has done so. */
+  public void stopped(Node node, Text detail) {
+    StepMemory step = run.step(node);
+    step.unknown = false;
+    if (node.aside() || run.memory.ending.isPresent()) {
+      run.over(node, step.began ? StepState.FAILED : StepState.NOT_RUN, detail);
+      return;
+    }
+    step.backToStart();
+    step.say(Run.cut(detail, 300));
+    step.hold = Optional.empty();
+    step.newGroup();
+  }
+
+  public void late(Node node, Text because) {
+    Optional<Until> until = node.action().until();
+    Text late =
+        run.step(node)
+            .deadline
+            .map(by -> Text.of("run.late.plain", by))
+            .orElse(Text.of("step.late"));
+    Text why =
+        withLastSaid(because.isEmpty() ? late : Text.join(": ", late, because), run.step(node));
+    // Not a single answer is no lateness of what was asked for, but a failure of the read.
+    if (until.isPresent() && !node.aside() && run.step(node).output.isPresent()) {
+      switch (until.get().onTimeout()) {
+        case HOLD -> hold(node, Hold.Kind.STEP, RunbookError.STEP_LATE, why, false);
+        case CONTINUE -> run.over(node, StepState.TIMED_OUT, why);
+        case UNDO -> {
+          run.over(node, StepState.TIMED_OUT, why);
+          run.end(RunState.FAILED, Text.join(" ", run.label(node), why), true);
+        }
+      }
+      return;
+    }
+    fail(node, RunbookError.STEP_LATE, why, StepState.TIMED_OUT);
+  }
+
+  /** How far its last attempt was by its own word, such as which pods a budget kept. */
+  public static Text withLastSaid(Text why, StepMemory step) {
+    return step.hint
+        .map(hint -> hint.get("line"))
+        .map(
+            line ->
+                Text.of("step.last-said", why, Text.unkeyed(Run.cut(String.valueOf(line), 500))))
+        .orElse(why);
+  }
+
+  /** An expression has no value, or what it gives does not fit. */
+  public void fail(Node node, RunbookException e) {
+    fail(node, e.error(), e.text(), StepState.FAILED);
+  }
+
+  public void fail(Node node, CallFailure failure) {
+    fail(node, failure.code(), failure.message(), StepState.FAILED);
+  }
+
+  /** Failed for good; what follows is the runbook's to say. */
+  public void fail(Node node, RunbookError code, Text why, StepState state) {
+    run.begin(node);
+    run.step(node).code = Optional.of(code);
+    Text coded = Text.join(" ", code.id(), why);
+    if (node.aside()) {
+      run.over(node, state, coded);
+      return;
+    }
+    OnFailure then = node.step.head().onFailure();
+    switch (then) {
+      case HOLD -> hold(node, Hold.Kind.STEP, code, why, false);
+      case CONTINUE -> run.over(node, state, coded);
+      case UNDO -> {
+        run.over(node, state, coded);
+        run.end(RunState.FAILED, Text.join(": ", run.label(node), coded), true);
+      }
+    }
+  }
+
+  public void rest(Node node, Purpose purpose, Duration pause, String summary) {
+    StepMemory step = run.step(node);
+    step.rest(run.timer(node.path, purpose, pause, summary), purpose);
+  }
+
+  /** Parks the step until a person says how to go on. */
+  public void hold(Node node, Hold.Kind kind, RunbookError code, Text why, boolean unknown) {
+    if (run.dryRun.on()) {
+      // Nobody is asked to help a dry run on; it says what is wrong and ends.
+      run.over(node, StepState.FAILED, why);
+      run.end(RunState.FAILED, Text.of("dry-run-stops", run.label(node), why), true);
+      return;
+    }
+    if (endsInstead(node, unknown)) {
+      endDiagnosis(node, code, why);
+      return;
+    }
+    StepMemory step = run.step(node);
+    step.say(Run.cut(why, 500));
+    Text shown = Run.cut(why, 1000);
+    run.hold(
+        node,
+        new Hold(
+            step.holds + 1,
+            kind,
+            code,
+            shown.english(),
+            unknown,
+            ways.of(node, kind, unknown, stopping(node)),
+            run.now,
+            shown));
+    run.readPremise();
+  }
+
+  /** A change of unknown outcome, or a cleanup that fails, needs a person in any run. */
+  private boolean endsInstead(Node node, boolean unknown) {
+    return unattended() && !unknown && !node.aside();
+  }
+
+  private boolean unattended() {
+    return run.memory.follows(RuleChange.AUTOMATIC_DIAGNOSES_END)
+        && run.start.body().diagnosesUnattended();
+  }
+
+  /**
+   * The result of a run. That of an automatic diagnosis begins with the reads that it went on
+   * without; "not found" is an answer to such a read.
+   */
+  public Text result(RunMemory.Ending ending) {
+    if (!unattended() || !ending.outcome().good()) {
+      return ending.messageText();
+    }
+    List<String> unread =
+        run.memory.steps.entrySet().stream()
+            .filter(
+                it ->
+                    List.of(StepState.FAILED, StepState.TIMED_OUT).contains(it.getValue().state()))
+            .filter(
+                it ->
+                    it.getValue()
+                        .code
+                        .filter(code -> code != RunbookError.TARGET_NOT_FOUND)
+                        .isPresent())
+            .flatMap(it -> run.tree.find(it.getKey()).stream())
+            .filter(node -> node.step instanceof Step.Action)
+            .toList()
+            .stream()
+            .map(run::label)
+            .toList();
+    return unread.isEmpty()
+        ? ending.messageText()
+        : Text.of(
+            "diagnosis.incomplete", Run.cut(String.join(", ", unread), 200), ending.messageText());
+  }
+
+  /** Never a good end: that an object is gone does not show that all is healthy. */
+  private void endDiagnosis(Node node, RunbookError code, Text why) {
+    run.leaveInside(node);
+    run.over(node, StepState.FAILED, why);
+    if (code == RunbookError.ASSERT_FAILED) {
+      run.end(RunState.REFUSED, why, true);
+    } else {
+      run.end(RunState.FAILED, Text.of("diagnosis.unchecked", run.label(node), why), true);
+    }
+  }
+
+  /** Whether the step shall come to rest: the run, or a group around it, is on its way out. */
+  public boolean stopping(Node node) {
+    if (node.unwinding()) {
+      return run.memory.leaves();
+    }
+    return run.memory.ending.isPresent() || timeIsUp(node);
+  }
+
+  private boolean timeIsUp(Node node) {
+    return run.step(node).late || node.around().map(this::timeIsUp).orElse(false);
+  }
+
+  public void holdUnknown(Node node, Text why) {
+    hold(node, Hold.Kind.UNKNOWN, RunbookError.OUTCOME_UNKNOWN, why, true);
+  }
+
+  public void askWhatHappened(Node node, Text because) {
+    holdUnknown(node, Text.of("run.unknown", run.label(node), because));
+  }
+}

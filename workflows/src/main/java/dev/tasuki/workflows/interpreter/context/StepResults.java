@@ -1,0 +1,85 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.type.Kept;
+import dev.tasuki.values.type.Values;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** What steps have given so far, as values of expressions. */
+public final class StepResults {
+  private final Run run;
+
+  StepResults(Run run) {
+    this.run = run;
+  }
+
+  /** Whether steps of this kind are read as {@code steps.ID}. */
+  static boolean has(Step step) {
+    return switch (step) {
+      case Step.Action _, Step.Run _, Step.Block _, Step.Loop _, Step.Ask _ -> true;
+      case Step.Leaf _, Step.Composite _ -> false;
+    };
+  }
+
+  /** What {@code steps.ID} is; empty as long as there is nothing. */
+  public Optional<Object> of(Node node) {
+    StepMemory step = run.step(node);
+    return switch (node.step) {
+      case Step.Action action when action.keep().isEmpty() ->
+          step.output.map(o -> Values.fromJson(o, run.facts(node).output()));
+      case Step.Loop _ ->
+          step.entered && step.items.isPresent() ? Optional.of(items(node)) : Optional.empty();
+      case Step.Action _, Step.Run _, Step.Block _, Step.Ask _ -> step.value.map(Kept::read);
+      case Step.Leaf _, Step.Composite _ -> Optional.empty();
+    };
+  }
+
+  /** The values that a {@code set} has named. */
+  SortedMap<String, Object> named(Node set) {
+    return StepBindings.byName(run.step(set).value.map(Kept::read).orElse(null));
+  }
+
+  /** One {@code {item, state, steps}} for each item, in their order. */
+  private List<Object> items(Node loop) {
+    List<Object> list = new ArrayList<>();
+    List<Object> items = run.step(loop).items.orElseThrow();
+    for (Node item : loop.children) {
+      SortedMap<String, Object> one = new TreeMap<>();
+      one.put("item", Kept.read(items.get(item.part)));
+      one.put("state", itemState(item).word());
+      SortedMap<String, Object> steps = new TreeMap<>();
+      for (Node node : inFrame(item)) {
+        if (node.step.head().named()
+            && has(node.step)
+            && Outline.visibilityAtEnd(node.placed, loop.placed).visible()) {
+          steps.put(node.step.name(), of(node));
+        }
+      }
+      one.put("steps", steps);
+      list.add(one);
+    }
+    return list;
+  }
+
+  private static List<Node> inFrame(Node item) {
+    return item.children.isEmpty()
+        ? List.of()
+        : List.copyOf(item.children.getFirst().frame.nodes.values());
+  }
+
+  /** Its own: what failed inside and went on has not failed it. */
+  public StepState itemState(Node item) {
+    StepMemory step = run.step(item);
+    if (!step.over()) {
+      return run.held(item) ? StepState.HELD : step.entered ? StepState.RUNNING : StepState.NOT_RUN;
+    }
+    return step.state();
+  }
+}

@@ -1,0 +1,66 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.DurationText;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+
+/** Durations and values as users write them. */
+public final class ValueText {
+  private ValueText() {}
+
+  public static String of(Duration duration) {
+    return DurationText.write(Duration.ofSeconds(Math.max(0, duration.toSeconds())));
+  }
+
+  /** A JSON value as it is typed on a command line. */
+  public static String of(Object json) {
+    return switch (json) {
+      case String text -> text;
+      case List<?> list -> String.join(",", list.stream().map(ValueText::of).toList());
+      default -> Json.write(json);
+    };
+  }
+
+  /** One argument of a shell, whatever stands in it. */
+  static String shell(String argument) {
+    return argument.matches("[A-Za-z0-9_@%+=:,./-]+")
+        ? argument
+        : "'" + argument.replace("'", "'\\''") + "'";
+  }
+
+  /** Such as {@code 2 members of @sre and @dba or @csirt}. */
+  public static Text approvers(List<List<String>> approvals) {
+    return approvals.stream()
+        .distinct()
+        .map(groups -> members(Collections.frequency(approvals, groups), anyOf(groups)))
+        .reduce((one, other) -> Text.of("both", one, other))
+        .orElse(Text.EMPTY);
+  }
+
+  private static Text members(int number, Text groups) {
+    return number == 1 ? groups : Text.of("members-of", number, groups);
+  }
+
+  /** Such as {@code @dba or @csirt}. */
+  public static Text anyOf(List<String> groups) {
+    return groups.stream()
+        .map(Text::literal)
+        .reduce((one, other) -> Text.of("either", one, other))
+        .orElse(Text.EMPTY);
+  }
+
+  /** The paths whose memory is as wanted, each in quotes. */
+  public static <T> String paths(SortedMap<String, T> memories, Predicate<T> wanted, String none) {
+    List<String> paths =
+        memories.entrySet().stream()
+            .filter(e -> wanted.test(e.getValue()))
+            .map(e -> "\"" + e.getKey() + "\"")
+            .toList();
+    return paths.isEmpty() ? none : String.join(", ", paths);
+  }
+}

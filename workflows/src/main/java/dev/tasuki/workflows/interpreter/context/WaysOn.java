@@ -1,0 +1,84 @@
+package dev.tasuki.workflows.interpreter.context;
+
+import dev.tasuki.protocol.pause.Standstill;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Which ways on a held step has. */
+final class WaysOn {
+  private final Run run;
+
+  WaysOn(Run run) {
+    this.run = run;
+  }
+
+  /**
+   * The ways on.
+   *
+   * @param leaving the step shall come to rest
+   */
+  List<WayOn> of(Node node, Hold.Kind kind, boolean unknown, boolean leaving) {
+    List<WayOn> ways = new ArrayList<>();
+    boolean done = mayBeDone(node, kind, unknown, leaving);
+    if (done && unknown) {
+      ways.add(WayOn.DONE);
+    }
+    if (unknown && leaving) {
+      ways.add(WayOn.SKIP);
+    } else if (kind != Hold.Kind.DEBT || node.aside()) {
+      ways.add(WayOn.RETRY);
+    }
+    if (!unknown && mayBeMissing(node, kind) && !run.readers.any(node)) {
+      ways.add(WayOn.SKIP);
+    }
+    if (done && !unknown) {
+      ways.add(WayOn.DONE);
+    }
+    if (kind == Hold.Kind.FREEZE && run.step(node).standstill.stream().anyMatch(WaysOn::passable)) {
+      ways.add(WayOn.PASS);
+    }
+    boolean undoable = run.start.body().mode() != Mode.DIAGNOSE && !node.aside();
+    if (undoable && run.memory.ending.isEmpty()) {
+      ways.add(WayOn.UNDO);
+    }
+    ways.add(WayOn.ABORT);
+    return ways;
+  }
+
+  /** Of what is to come to rest only the answer to what happened is asked. */
+  private boolean mayBeDone(Node node, Hold.Kind kind, boolean unknown, boolean leaving) {
+    if (kind == Hold.Kind.DEBT) {
+      return true;
+    }
+    if (unknown) {
+      return leaving
+          || node.aside()
+          || (node.step instanceof Step.Action action
+              ? action.evidence().isEmpty()
+              : !run.readers.any(node));
+    }
+    return kind == Hold.Kind.STEP && mayBeMissing(node, kind) && asked(node);
+  }
+
+  private static boolean passable(Standstill by) {
+    return by.frozen().filter(frozen -> !frozen.approvers().isEmpty()).isPresent();
+  }
+
+  /** An action whose work may be left out, or be done by somebody else. */
+  private static boolean mayBeMissing(Node node, Hold.Kind kind) {
+    return (kind == Hold.Kind.STEP || kind == Hold.Kind.FREEZE)
+        && !node.aside()
+        && node.step instanceof Step.Action action
+        && action.evidence().isEmpty();
+  }
+
+  /** Whether approvers have passed the gate that covers it, if there is one. */
+  private boolean asked(Node node) {
+    return !run.tree.changes(node)
+        || node.gatekeeper().map(gate -> !run.gate(gate).passages.isEmpty()).orElse(true);
+  }
+}

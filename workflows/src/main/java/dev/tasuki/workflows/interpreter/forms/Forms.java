@@ -1,0 +1,176 @@
+package dev.tasuki.workflows.interpreter.forms;
+
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.parameter.ParameterValues;
+import dev.tasuki.runs.signed.AnswerRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ValueText;
+import dev.tasuki.workflows.interpreter.state.FormMemory;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+
+/** Opens forms, and checks and takes what users answer. */
+public final class Forms {
+  private final Run run;
+  private final AskSteps asks;
+  private final Tasks tasks;
+
+  public Forms(Run run) {
+    this.run = run;
+    this.asks = new AskSteps(run);
+    this.tasks = new Tasks(run, asks);
+    run.receivers.timer(Purpose.FORM_EXPIRES, this::expired);
+  }
+
+  public void ask(Node node, Step.Ask ask) {
+    asks.ask(node, ask);
+  }
+
+  public void askTask(Node node, Duration left) {
+    tasks.ask(node, left);
+  }
+
+  /** No answer counts any more; a task is held, since somebody may be at it. */
+  public void stop(Node node) {
+    if (node.task()) {
+      tasks.stopped(node);
+    } else {
+      asks.close(node);
+    }
+  }
+
+  private void expired(Node node) {
+    if (node.task()) {
+      tasks.expired(node);
+    } else {
+      asks.expired(node);
+    }
+  }
+
+  /** Changes nothing. */
+  public void check(AnswerRecord answer, Instant now) {
+    run.clicks.checkRun(answer.workflowId(), answer.firstRunId());
+    if (run.clicks.told(answer.clickId(), answer.person()).isPresent()) {
+      return;
+    }
+    FormMemory form = run.memory.forms.get(answer.step());
+    if (form == null || form.revision == 0) {
+      throw new RunbookException(
+          RunbookError.QUESTION_CLOSED,
+          "the run asks for nothing at \"" + answer.step() + "\"; open forms: " + open());
+    }
+    if (form.state != FormMemory.State.OPEN
+        || form.expires.map(e -> !now.isBefore(e)).orElse(false)) {
+      throw new RunbookException(
+          RunbookError.QUESTION_CLOSED,
+          "the form at \"%s\" is %s; open forms: %s"
+              .formatted(
+                  answer.step(), form.by.map(by -> "answered by " + by).orElse("closed"), open()));
+    }
+    if (answer.revision() != form.revision) {
+      throw new RunbookException(
+          RunbookError.QUESTION_CHANGED,
+          "the answer is for revision %s of this form; open is revision %s; look at it again"
+              .formatted(answer.revision(), form.revision));
+    }
+    List<String> who = AskSteps.who(run, run.tree.node(answer.step()));
+    if (!Quorum.inAny(answer.person(), who)) {
+      throw new RunbookException(
+          RunbookError.NOT_APPROVER,
+          "\"%s\" is in none of the groups that may answer: %s"
+              .formatted(answer.person().name(), String.join(", ", who)));
+    }
+    checkFields(form, answer);
+  }
+
+  private static void checkFields(FormMemory form, AnswerRecord answer) {
+    List<String> wrong =
+        new ArrayList<>(
+            ParameterValues.check(form.fields, answer.fields()).complaints().stream()
+                .map(complaint -> complaint.text().replace("parameter ", "field "))
+                .toList());
+    List<Integer> missing =
+        IntStream.rangeClosed(1, form.checklist.size())
+            .boxed()
+            .filter(number -> !answer.ticked().contains(number))
+            .toList();
+    for (int number : missing) {
+      wrong.add("item " + number + " is not ticked: " + form.checklist.get(number - 1));
+    }
+    if (!wrong.isEmpty()) {
+      throw new RunbookException(RunbookError.PARAMETER_INVALID, String.join("\n- ", wrong));
+    }
+  }
+
+  private String open() {
+    return ValueText.paths(run.memory.forms, form -> form.state == FormMemory.State.OPEN, "none");
+  }
+
+  /**
+   * Takes an answer that was checked.
+   *
+   * @param taskDone goes on with a task, whose answer is that of an action
+   */
+  public void take(Signed<AnswerRecord> signed, BiConsumer<Node, ActionAnswer> taskDone) {
+    AnswerRecord answer = signed.body();
+    if (run.clicks.told(answer.clickId(), answer.person()).isEmpty()) {
+      Node node = run.tree.node(answer.step());
+      if (node.task()) {
+        taskDone.accept(node, tasks.answered(node, answer));
+      } else {
+        asks.answered(node, answer);
+      }
+      run.clicks.count(answer.clickId(), answer.person(), Text.of("answer.noted"));
+    }
+  }
+
+  public List<RunView.Form> shown() {
+    List<RunView.Form> forms = new ArrayList<>();
+    for (Node node :
+        run.tree.inOrder(run.memory.forms, form -> form.state == FormMemory.State.OPEN)) {
+      FormMemory form = run.form(node);
+      if (node.step instanceof Step.Ask || node.task()) {
+        forms.add(
+            new RunView.Form(
+                node.path,
+                form.revision,
+                form.text,
+                AskSteps.who(run, node),
+                form.fields.stream().map(field -> field(node, field)).toList(),
+                form.checklist,
+                form.opened.orElse(Instant.EPOCH),
+                form.expires,
+                node.task() ? tasks.prompt(node) : Text.literal(form.text)));
+      }
+    }
+    return forms;
+  }
+
+  private RunView.Field field(Node node, Parameter field) {
+    String description = field.description().orElse("");
+    return new RunView.Field(
+        field.name(),
+        field.of().map(of -> field.type().word() + " of " + of.word()).orElse(field.type().word()),
+        description,
+        field.required(),
+        field.defaultValue().stream().toList(),
+        field.choices(),
+        node.task() && tasks.isOwnProof(node, field)
+            ? Tasks.PROOF_DESCRIPTION
+            : Text.literal(description));
+  }
+}

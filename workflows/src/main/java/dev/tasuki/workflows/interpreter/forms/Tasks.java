@@ -1,0 +1,143 @@
+package dev.tasuki.workflows.interpreter.forms;
+
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.catalogue.systems.DoTask;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.ParameterType;
+import dev.tasuki.runs.signed.AnswerRecord;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ValueText;
+import dev.tasuki.workflows.interpreter.state.FormMemory;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has responders do what no handler can. Silence says nothing about whether it was done: then
+ * responders are asked that, before anything else is changed.
+ */
+final class Tasks {
+  static final Text PROOF_DESCRIPTION = Text.of("where-can-be");
+
+  private static final String PROOF = "proof";
+  private static final int TEXT = 2_000;
+
+  private final Run run;
+  private final AskSteps forms;
+
+  Tasks(Run run, AskSteps forms) {
+    this.run = run;
+    this.forms = forms;
+  }
+
+  /** Opens the form by which somebody says that it is done. */
+  void ask(Node node, Duration left) {
+    StepMemory step = run.step(node);
+    FormMemory form = run.form(node);
+    form.text = prompt(node).english();
+    form.who = texts(step.input.get("who"));
+    form.checklist = new ArrayList<>(texts(step.input.get("checklist")));
+    form.fields = fields(step.input);
+    form.revision++;
+    form.state = FormMemory.State.OPEN;
+    form.opened = Optional.of(run.now);
+    form.expires = Optional.of(run.now.plus(left));
+    String summary = "the time for " + run.label(node) + " is up";
+    form.timer = Optional.of(run.timer(node.path, Purpose.FORM_EXPIRES, left, summary));
+    // From now on somebody may be at it.
+    step.began = true;
+    step.waitAtForm(Text.of("waits-do", ValueText.anyOf(AskSteps.who(run, node)), prompt(node)));
+  }
+
+  Text prompt(Node node) {
+    SortedMap<String, Object> input = run.step(node).input;
+    Text text = Text.literal(String.valueOf(input.get("text")));
+    boolean back = Boolean.TRUE.equals(input.get(DoTask.TAKES_BACK));
+    return Run.cut(back ? Text.of("take-back-by", text) : text, TEXT);
+  }
+
+  /** Whether Tasuki added this field, and not the runbook. */
+  boolean isOwnProof(Node node, Parameter field) {
+    return !(run.step(node).input.get("fields") instanceof Map<?, ?> wanted
+        && wanted.containsKey(field.name()));
+  }
+
+  private static List<String> texts(@Nullable Object list) {
+    return list instanceof List<?> all ? all.stream().map(String::valueOf).toList() : List.of();
+  }
+
+  private static List<Parameter> fields(SortedMap<String, Object> input) {
+    List<Parameter> fields = new ArrayList<>();
+    if (input.get("fields") instanceof Map<?, ?> wanted) {
+      wanted.forEach((name, what) -> fields.add(field(String.valueOf(name), String.valueOf(what))));
+    }
+    boolean asked = fields.stream().anyMatch(field -> field.name().equals(PROOF));
+    if (Boolean.TRUE.equals(input.get(PROOF)) && !asked) {
+      fields.add(field(PROOF, PROOF_DESCRIPTION.english()));
+    }
+    return fields;
+  }
+
+  private static Parameter field(String name, String what) {
+    return new Parameter(
+        name,
+        ParameterType.STRING,
+        Optional.empty(),
+        Optional.of(what),
+        false,
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.of(1L),
+        Optional.of(300L),
+        Optional.empty());
+  }
+
+  /** Takes an answer that was checked: it is done. */
+  ActionAnswer answered(Node node, AnswerRecord answer) {
+    FormMemory form = run.form(node);
+    forms.close(node);
+    form.state = FormMemory.State.ANSWERED;
+    form.by = Optional.of(answer.person().name());
+    form.answered = Optional.of(answer.at());
+    form.answer = new TreeMap<>(answer.fields());
+    SortedMap<String, Object> fields = new TreeMap<>(answer.fields());
+    SortedMap<String, Object> output = new TreeMap<>();
+    output.put("changed", true);
+    output.put("by", answer.person().name());
+    output.put("at", answer.at().toString());
+    output.put(PROOF, Optional.ofNullable(fields.get(PROOF)).map(String::valueOf).orElse(""));
+    output.put("fields", fields);
+    return new ActionAnswer(output, true);
+  }
+
+  /** Nobody said that it is done in time. */
+  void expired(Node node) {
+    run.form(node).timer = Optional.empty();
+    Text why = Text.of("nobody-said-time", ValueText.anyOf(AskSteps.who(run, node)));
+    forms.close(node);
+    if (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD) {
+      run.ends.askWhatHappened(node, why);
+    } else {
+      run.ends.fail(node, RunbookError.OUTCOME_UNKNOWN, why, StepState.UNKNOWN);
+    }
+  }
+
+  /** The run is on its way out while somebody may be at it: whether it was done is asked first. */
+  void stopped(Node node) {
+    forms.close(node);
+    run.ends.askWhatHappened(node, Text.of("asked-nobody-said"));
+  }
+}

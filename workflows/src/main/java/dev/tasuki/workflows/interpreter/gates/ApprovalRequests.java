@@ -1,0 +1,357 @@
+package dev.tasuki.workflows.interpreter.gates;
+
+import dev.tasuki.attempt.Look;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.approval.ApprovalRequest;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.GateRequest;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Receivers;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ServiceCall;
+import dev.tasuki.workflows.interpreter.context.ValueText;
+import dev.tasuki.workflows.interpreter.guards.Guards;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.PremiseMemory;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/** Prepares the approval requests of gates, opens them and closes them. */
+final class ApprovalRequests {
+  private final Run run;
+  private final Guards guards;
+  private final Approvals approvals;
+  private final GateTimers timers;
+  private final GateReviews reviews;
+
+  ApprovalRequests(
+      Run run, Guards guards, Approvals approvals, GateTimers timers, GateReviews reviews) {
+    this.run = run;
+    this.guards = guards;
+    this.approvals = approvals;
+    this.timers = timers;
+    this.reviews = reviews;
+  }
+
+  /**
+   * Prepares the approval request of a gate: previews every change inside that is still to come,
+   * and asks policy who may answer. The waiting step is the gate's own, or one inside whose
+   * approval is void.
+   */
+  void ask(Node node, Node waiter, List<Text> differences) {
+    GateMemory gate = run.gate(node);
+    boolean asking = gate.asking();
+    if (asking && differences.isEmpty() && node != waiter) {
+      join(gate, waiter);
+      return;
+    }
+    List<String> beside = asking ? List.copyOf(gate.waiters) : List.of();
+    close(node);
+    gate.state = GateMemory.State.PREPARING;
+    gate.waiters = new ArrayList<>(beside);
+    join(gate, waiter);
+    List<GateMemory.Part> before = gate.parts.isEmpty() ? gate.before : gate.parts;
+    gate.askAnew(Stream.concat(differences.stream(), run.alertOver().stream()).distinct().toList());
+    gate.decisions = new ArrayList<>();
+    gate.passed = Optional.empty();
+    gate.parts = new ArrayList<>();
+    gate.awaited = new ArrayList<>();
+    gate.policy = Optional.empty();
+    if (guards.premiseCounts()) {
+      // First: what is gone cannot be looked at.
+      gate.before = before;
+      run.memory.premise.gates.add(node.path);
+      run.readPremise();
+      return;
+    }
+    prepare(node, before);
+  }
+
+  /** The premise has been read: the approval requests that waited for it are prepared. */
+  void premiseRead() {
+    List<String> waiting = List.copyOf(run.memory.premise.gates);
+    run.memory.premise.gates.clear();
+    for (String path : waiting) {
+      Node node = run.tree.node(path);
+      GateMemory gate = run.gate(node);
+      Optional<PremiseMemory.Trouble> trouble = guards.premiseProblem();
+      if (gate.state != GateMemory.State.PREPARING || run.memory.ending.isPresent()) {
+        continue;
+      }
+      if (trouble.isPresent()) {
+        cannotAsk(node, CallFailure.reported(trouble.get().code(), trouble.get().whyText()));
+      } else {
+        List<GateMemory.Part> before = gate.before;
+        gate.before = new ArrayList<>();
+        prepare(node, before);
+      }
+    }
+  }
+
+  private void prepare(Node node, List<GateMemory.Part> before) {
+    GateMemory gate = run.gate(node);
+    try {
+      for (Node inside : approvals.inside(node)) {
+        if (run.targetUnknown(inside)) {
+          gate.awaited.add(run.calls.lookUpTarget(ServiceCall.GATE_PLACE, node.path, inside));
+        }
+      }
+    } catch (RunbookException e) {
+      gate.state = GateMemory.State.CLOSED;
+      hold(node, e.error(), e.text());
+      return;
+    }
+    if (gate.awaited.isEmpty()) {
+      plan(node, before);
+    }
+  }
+
+  /** A place inside is known; the approval request is planned once all are. */
+  void placed(Receivers.Returned call, Target target) {
+    Node node = call.node();
+    GateMemory gate = run.gate(node);
+    run.step(run.tree.node(call.subject())).target = Optional.of(target);
+    gate.awaited.remove(call.id());
+    if (gate.awaited.isEmpty()) {
+      plan(node, List.of());
+    }
+  }
+
+  private void plan(Node node, List<GateMemory.Part> before) {
+    GateMemory gate = run.gate(node);
+    Risk risk = Risk.REVERSIBLE;
+    try {
+      gate.ask = Run.cut(run.text(node, node.gate().orElseThrow().ask()), 1000);
+      for (Node covered : approvals.covered(node)) {
+        Step.Action action = covered.action();
+        Risk own = run.tree.risk(covered);
+        risk = own.atLeast(risk) ? own : risk;
+        Optional<GateMemory.Part> running = running(covered, before);
+        gate.parts.add(running.orElseGet(() -> approvals.plan(node, covered, action)));
+      }
+    } catch (RunbookException e) {
+      gate.state = GateMemory.State.CLOSED;
+      hold(node, e.error(), e.text());
+      return;
+    }
+    gate.risk = risk.word();
+    for (GateMemory.Part part : gate.parts) {
+      if (part.deferred().isEmpty() && !part.looked()) {
+        gate.awaited.add(part.path());
+        run.calls.look(Purpose.GATE_LOOK, node.path, run.tree.node(part.path()), part.input());
+      }
+    }
+    run.call(
+        node.path,
+        ServiceCall.GATE_POLICY,
+        "",
+        new GateRequest(
+            run.runbook.definition().id(),
+            node.path,
+            risk,
+            run.target(node),
+            node.gate().orElseThrow().approvers(),
+            run.start.body().occasion().flatMap(Occasion::severity)),
+        "who may pass the gate of " + run.label(node));
+  }
+
+  private void join(GateMemory gate, Node waiter) {
+    if (!gate.waiters.contains(waiter.path)) {
+      gate.waiters.add(waiter.path);
+    }
+    run.step(waiter).waitAtGate();
+  }
+
+  /** What is under way beside the approval request keeps what was approved of it. */
+  private Optional<GateMemory.Part> running(Node covered, List<GateMemory.Part> before) {
+    Optional<GateMemory.Part> approved =
+        before.stream().filter(part -> part.path().equals(covered.path)).findFirst();
+    return switch (run.step(covered).phase()) {
+      case StepPhase.Acting _, StepPhase.Resting _, StepPhase.Probing _, StepPhase.Sealing _ ->
+          approved;
+      case StepPhase.Switched _ -> approved.filter(_ -> run.step(covered).began);
+      case StepPhase.Idle _,
+          StepPhase.AtGate _,
+          StepPhase.AtForm _,
+          StepPhase.Placing _,
+          StepPhase.Locking _,
+          StepPhase.Guarding _,
+          StepPhase.Entering _,
+          StepPhase.Looking _,
+          StepPhase.Inside _,
+          StepPhase.Holding _,
+          StepPhase.Leaving _,
+          StepPhase.Over _ ->
+          Optional.empty();
+    };
+  }
+
+  void hold(Node node, RunbookError code, Text why) {
+    for (String waiter : run.gate(node).waiters) {
+      run.ends.hold(run.tree.node(waiter), Hold.Kind.GATE, code, why, false);
+    }
+  }
+
+  void looked(Receivers.Returned call, Look look) {
+    Node node = call.node();
+    String path = call.subject();
+    GateMemory gate = run.gate(node);
+    Node seen = run.tree.node(path);
+    Step.Action action = seen.action();
+    SortedMap<String, Object> facts = approvals.approvalFacts(seen, look);
+    gate.parts.replaceAll(
+        part ->
+            part.path().equals(path)
+                ? new GateMemory.Part(
+                    path,
+                    approvals.planned(
+                        seen,
+                        action,
+                        part.shown().input(),
+                        facts,
+                        look.effectTexts(),
+                        look.fidelity()),
+                    part.input(),
+                    part.deferred(),
+                    facts,
+                    true)
+                : part);
+    gate.awaited.remove(path);
+    open(node);
+  }
+
+  void policyKnown(Node node, GatePolicy policy) {
+    run.gate(node).policy = Optional.of(policy);
+    open(node);
+  }
+
+  /** What a step would do could not be previewed: the step itself is held, so that it is fixed. */
+  void cannotLook(Receivers.Returned call, CallFailure failure) {
+    Node node = call.node();
+    Node seen = run.tree.node(call.subject());
+    boolean own = node == seen || seen.aside() || run.dryRun.on();
+    if (own || !run.memory.follows(RuleChange.FAILED_PREVIEW_BELONGS_TO_ITS_STEP)) {
+      cannotAsk(node, failure);
+      return;
+    }
+    close(node);
+    run.sayOfWaiters(run.gate(node), Text.of("cannot-be-asked", seen.path));
+    Text why = Text.of("run.unprepared", failure.message());
+    run.ends.hold(seen, Hold.Kind.GATE, failure.code(), why, false);
+  }
+
+  /** A person wants the approval request prepared again that a step has kept from being asked. */
+  void askAgain(Node held) {
+    Node node = held.gatekeeper().orElseThrow();
+    List<Node> waiters = run.gate(node).waiters.stream().map(run.tree::node).toList();
+    if (waiters.isEmpty() || waiters.contains(held)) {
+      ask(node, held, List.of());
+      return;
+    }
+    StepMemory step = run.step(held);
+    step.backToStart();
+    waiters.forEach(waiter -> ask(node, waiter, List.of()));
+  }
+
+  /** The policy, a place or the premise could not be had. */
+  void cannotAsk(Node node, CallFailure failure) {
+    close(node);
+    if (run.dryRun.on()) {
+      run.dryRun.notShown(node, failure.message());
+      return;
+    }
+    hold(node, failure.code(), Text.of("run.unprepared", failure.message()));
+  }
+
+  private void open(Node node) {
+    GateMemory gate = run.gate(node);
+    if (gate.policy.isEmpty() || !gate.awaited.isEmpty()) {
+      return;
+    }
+    if (run.dryRun.on()) {
+      run.dryRun.shown(node);
+      return;
+    }
+    gate.revision++;
+    gate.state = GateMemory.State.OPEN;
+    gate.opened = Optional.of(run.now);
+    List<String> lines = new ArrayList<>();
+    lines.add(Text.of("question", gate.ask).english());
+    run.alertOver().map(Text::english).ifPresent(lines::add);
+    gate.parts.forEach(part -> lines.addAll(Approvals.lines(part)));
+    gate.asides = approvals.asides(node, gate.parts);
+    gate.asides.forEach(aside -> lines.addAll(Approvals.lines(aside)));
+    gate.asked.put(gate.revision, lines);
+    gate.covered = approvals.covered(gate);
+    ApprovalRequest question = approvals.question(node, gate);
+    gate.question = Optional.of(question);
+    gate.digest = question.digest();
+    gate.digests.put(gate.revision, gate.digest);
+    if (reviews.contains(gate)) {
+      pass(gate);
+      reviews.contained(node);
+      return;
+    }
+    timers.begin(node);
+    run.sayOfWaiters(gate, Text.of("run.asks", gate.ask));
+  }
+
+  /** The walk that follows this event lets the waiting steps in: {@code Walker.atGate}. */
+  void pass(GateMemory gate) {
+    gate.state = GateMemory.State.PASSED;
+    gate.pass();
+    gate.passed = Optional.of(run.now);
+    run.sayOfWaiters(gate, Text.EMPTY);
+  }
+
+  void expired(Node node) {
+    if (!timers.exhausted(node)) {
+      return;
+    }
+    close(node);
+    GateMemory gate = run.gate(node);
+    int needed = gate.policy.orElseThrow().approvals().size();
+    hold(
+        node,
+        RunbookError.QUESTION_CLOSED,
+        gate.approved().isEmpty()
+            ? Text.of("run.silence")
+            : Text.of(
+                "too-few-in-time",
+                needed - gate.missing().size(),
+                needed,
+                ValueText.approvers(gate.missing())));
+  }
+
+  /** No answer counts any more; what is under way for the approval request is dropped. */
+  void close(Node node) {
+    GateMemory gate = run.gate(node);
+    timers.end(gate);
+    run.memory.premise.gates.remove(node.path);
+    for (var entry : List.copyOf(run.memory.pending.entrySet())) {
+      Purpose purpose = entry.getValue().purpose();
+      if (entry.getValue().path().equals(node.path)
+          && (purpose == Purpose.GATE_LOOK
+              || purpose == Purpose.GATE_POLICY
+              || purpose == Purpose.GATE_PLACE)) {
+        run.dropCall(entry.getKey());
+      }
+    }
+    gate.state = GateMemory.State.CLOSED;
+  }
+}

@@ -1,0 +1,215 @@
+package dev.tasuki.workflows.interpreter.gates;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ValueText;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Where approvers' decisions come in: checked first, then counted. */
+final class GateDecisions {
+  private static final int DIFFERENCES = 10;
+
+  private final Run run;
+  private final ApprovalRequests questions;
+  private final GateReviews reviews;
+
+  GateDecisions(Run run, ApprovalRequests questions, GateReviews reviews) {
+    this.run = run;
+    this.questions = questions;
+    this.reviews = reviews;
+  }
+
+  /**
+   * Changes nothing.
+   *
+   * @param late it was left while no worker answered. A replay decides about it again, so that a
+   *     run with the first rules keeps to the first rule about forms: whoever answered one cannot
+   *     decide
+   */
+  void check(DecisionRecord decision, Instant now, boolean late) {
+    run.clicks.checkRun(decision.workflowId(), decision.firstRunId());
+    if (run.clicks.told(decision.clickId(), decision.person()).isPresent()) {
+      return;
+    }
+    String path = decision.gate();
+    GateMemory gate = run.memory.gates.get(path);
+    if (gate == null || gate.revision == 0) {
+      throw new RunbookException(
+          RunbookError.QUESTION_CLOSED, Text.of("run-asks-nothing", path, openQuestions()));
+    }
+    if (gate.state == GateMemory.State.OPEN
+        && (decision.revision() != gate.revision || !decision.digest().equals(gate.digest))) {
+      throw changed(decision, gate);
+    }
+    if (gate.state != GateMemory.State.OPEN
+        || gate.expires.map(e -> !now.isBefore(e)).orElse(false)) {
+      throw new RunbookException(RunbookError.QUESTION_CLOSED, closed(path, gate));
+    }
+    if (decision.breakGlass()) {
+      GateReviews.check(decision, gate);
+      return;
+    }
+    Person person = decision.person();
+    boolean anyForm =
+        late && !run.memory.follows(RuleChange.LATE_DECISIONS_HAVE_THE_SAME_EXCLUSIONS);
+    Optional<RunView.Excluded> excluded = ExcludedApprovers.find(run, person.name(), anyForm);
+    if (excluded.isPresent()) {
+      throw new RunbookException(
+          RunbookError.REQUESTER_EXCLUDED, ExcludedApprovers.inWords(excluded.get()));
+    }
+    if (!Quorum.mayDecide(gate.policy.orElseThrow(), person)) {
+      throw new RunbookException(
+          RunbookError.NOT_APPROVER,
+          Text.of(
+              "not-approver-retry",
+              person.name(),
+              ValueText.approvers(gate.policy.get().approvals()),
+              run.reference.workflowId() + " " + path));
+    }
+    if (gate.decisions.stream().anyMatch(d -> d.body().person().name().equals(person.name()))) {
+      throw new RunbookException(
+          RunbookError.ALREADY_DECIDED, Text.of("refused.twice", person.name()));
+    }
+    String toType = toType(run, run.tree.node(path), gate);
+    if (decision.verdict() == Verdict.APPROVE && !decision.confirmation().equals(toType)) {
+      String typed = Run.cut(decision.confirmation(), 100);
+      throw new RunbookException(
+          RunbookError.CONFIRMATION_MISSING,
+          toType.isEmpty()
+              ? Text.of("typed-where-nothing", typed)
+              : Text.of("what-approves-cannot", toType, typed));
+    }
+    if (decision.verdict() == Verdict.DENY && decision.reason().isBlank()) {
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("refused.reason"));
+    }
+  }
+
+  /** What who approves has to type: where nothing can be taken back, the name of the place. */
+  static String toType(Run run, Node node, GateMemory gate) {
+    return gate.risk.equals(Risk.IRREVERSIBLE.word()) ? run.target(node).name() : "";
+  }
+
+  private RunbookException changed(DecisionRecord decision, GateMemory gate) {
+    List<String> now = gate.asked.getOrDefault(gate.revision, List.of());
+    Integer shown =
+        gate.digests.entrySet().stream()
+            .filter(e -> e.getValue().equals(decision.digest()))
+            .map(e -> e.getKey())
+            .reduce((_, last) -> last)
+            .orElse(decision.revision());
+    List<String> then = gate.asked.getOrDefault(shown, List.of());
+    List<String> differing = new ArrayList<>();
+    then.stream().filter(l -> !now.contains(l)).forEach(l -> differing.add("was: " + l));
+    now.stream().filter(l -> !then.contains(l)).forEach(l -> differing.add("is: " + l));
+    String lines = String.join("\n", ShortList.of(differing, DIFFERENCES));
+    Text what =
+        gate.asked.containsKey(shown) && shown != gate.revision
+            ? Text.of("decision-about-revision", shown)
+            : Text.of("decision-about-another");
+    return new RunbookException(
+        RunbookError.QUESTION_CHANGED,
+        Text.of("open-revision-look", what, gate.revision, lines.isEmpty() ? "" : "\n" + lines));
+  }
+
+  private Text closed(String path, GateMemory gate) {
+    return switch (gate.state) {
+      case PASSED -> Text.of("refused.approved", path, names(gate));
+      case DENIED -> Text.of("refused.denied", path, names(gate));
+      case PREPARING -> Text.of("refused.preparing", path);
+      case OPEN -> Text.of("refused.expired", path);
+      case CLOSED ->
+          run.memory
+              .ending
+              .map(ending -> Text.of("question-at-closed", path, ending.messageText()))
+              .orElseGet(() -> Text.of("refused.closed", path));
+    };
+  }
+
+  private static String names(GateMemory gate) {
+    return String.join(", ", gate.decisions.stream().map(d -> d.body().person().name()).toList());
+  }
+
+  private String openQuestions() {
+    return ValueText.paths(run.memory.gates, gate -> gate.state == GateMemory.State.OPEN, "none");
+  }
+
+  void decided(Signed<DecisionRecord> signed) {
+    DecisionRecord decision = signed.body();
+    if (run.clicks.told(decision.clickId(), decision.person()).isPresent()) {
+      return;
+    }
+    Node node = run.tree.node(decision.gate());
+    count(node, signed);
+    run.clicks.count(decision.clickId(), decision.person(), answer(decision, run.gate(node)));
+  }
+
+  private static Text answer(DecisionRecord decision, GateMemory gate) {
+    if (decision.verdict() == Verdict.DENY) {
+      return Text.of("answer.denied");
+    }
+    int needed = gate.policy.orElseThrow().approvals().size();
+    return gate.state == GateMemory.State.PASSED
+        ? Text.of("answer.approved")
+        : Text.of(
+            "counted-of",
+            needed - gate.missing().size(),
+            needed,
+            ValueText.approvers(gate.missing()));
+  }
+
+  private void count(Node node, Signed<DecisionRecord> decision) {
+    GateMemory gate = run.gate(node);
+    gate.decisions.add(decision);
+    if (decision.body().verdict() == Verdict.DENY) {
+      questions.close(node);
+      gate.state = GateMemory.State.DENIED;
+      denied(node, decision.body());
+      return;
+    }
+    if (decision.body().breakGlass()) {
+      reviews.broken(node, decision.body());
+    }
+    if (decision.body().breakGlass()
+        || Quorum.reached(gate.policy.orElseThrow(), gate.approved())) {
+      questions.close(node);
+      questions.pass(gate);
+    }
+  }
+
+  private void denied(Node node, DecisionRecord decision) {
+    List<Node> waiters = run.gate(node).waiters.stream().map(run.tree::node).toList();
+    Text said = Text.of("run.denied", decision.person().name(), decision.reason());
+    switch (node.gate().orElseThrow().onDenied()) {
+      case UNDO -> {
+        waiters.forEach(waiter -> run.over(waiter, StepState.DENIED, said));
+        run.step(node).deny();
+        run.end(RunState.DENIED, said, true);
+      }
+      case HOLD -> questions.hold(node, RunbookError.NOT_ALLOWED, said);
+      case CONTINUE -> {
+        waiters.forEach(waiter -> run.over(waiter, StepState.DENIED, said));
+        if (!waiters.contains(node)) {
+          run.over(node, StepState.DENIED, said);
+        }
+      }
+    }
+  }
+}

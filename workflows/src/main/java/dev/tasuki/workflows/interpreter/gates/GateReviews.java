@@ -1,0 +1,135 @@
+package dev.tasuki.workflows.interpreter.gates;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.runs.signed.BreakGlass;
+import dev.tasuki.runs.signed.BrokenGate;
+import dev.tasuki.runs.signed.ContainFirst;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ServiceCall;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Gates that are passed without their approvals, by break-glass or as a containment. Another person
+ * is paged and reviews it afterwards.
+ */
+final class GateReviews {
+  private final Run run;
+  private final GateTimers timers;
+
+  GateReviews(Run run, GateTimers timers) {
+    this.run = run;
+    this.timers = timers;
+  }
+
+  /**
+   * Whether a person may; changes nothing.
+   *
+   * @throws RunbookException saying why not
+   */
+  static void check(DecisionRecord decision, GateMemory gate) {
+    if (decision.verdict() != Verdict.APPROVE) {
+      throw refused(Text.of("denial-needs-no"));
+    }
+    BreakGlass rule =
+        gate.policy
+            .orElseThrow()
+            .breakGlass()
+            .orElseThrow(() -> refused(Text.of("nobody-passes-gate", gate.risk)));
+    if (!decision.person().groups().contains(rule.group())) {
+      throw refused(Text.of("not-who-alone", decision.person().name(), rule.group()));
+    }
+    if (decision.reason().isBlank()) {
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("reason.glass"));
+    }
+  }
+
+  private static RunbookException refused(Text why) {
+    return new RunbookException(RunbookError.BREAK_GLASS_REFUSED, why);
+  }
+
+  void broken(Node node, DecisionRecord decision) {
+    String person = decision.person().name();
+    String review = run.gate(node).policy.orElseThrow().breakGlass().orElseThrow().review();
+    run.note(Text.of("break-glass-at", node.path, person, Run.cut(decision.reason(), 200)));
+    timers.page(node, "break-glass", List.of(review), "Break-glass by " + person);
+    ask(node, decision, review);
+  }
+
+  /**
+   * Whether all that an approval request covers may begin without an answer, and is reviewed
+   * afterwards.
+   */
+  boolean contains(GateMemory gate) {
+    return !gate.parts.isEmpty()
+        && gate.policy
+            .flatMap(GatePolicy::contain)
+            .filter(
+                rule ->
+                    gate.parts.stream().allMatch(part -> rule.covers(part.shown().action(), false))
+                        && gate.asides.stream()
+                            .allMatch(aside -> rule.covers(aside.action(), true)))
+            .isPresent();
+  }
+
+  void contained(Node node) {
+    ContainFirst rule = run.gate(node).policy.flatMap(GatePolicy::contain).orElseThrow();
+    run.note(Text.of("began-without-approval", node.path, rule.review()));
+    timers.page(node, "contain-first", List.of(rule.review()), "Begun without an approval");
+    review(
+        node,
+        new BrokenGate(
+            run.reference.workflowId(),
+            run.reference.firstRunId(),
+            run.reference.runbook(),
+            node.path,
+            run.gate(node).ask,
+            run.start.body().requester().name(),
+            "contained first",
+            rule.review(),
+            run.now,
+            Optional.of(rule.within()),
+            rule.behind()));
+  }
+
+  private void ask(Node node, DecisionRecord decision, String review) {
+    review(
+        node,
+        new BrokenGate(
+            run.reference.workflowId(),
+            run.reference.firstRunId(),
+            run.reference.runbook(),
+            node.path,
+            run.gate(node).ask,
+            decision.person().name(),
+            decision.reason(),
+            review,
+            decision.at()));
+  }
+
+  private void review(Node node, BrokenGate gate) {
+    run.call(
+        node.path,
+        ServiceCall.REVIEW,
+        "",
+        gate,
+        "has the passage of " + run.label(node) + " reviewed");
+  }
+
+  void reviewAsked() {
+    run.note(Text.of("run.review", "tasuki review " + run.reference.workflowId()));
+  }
+
+  /** Temporal has tried for an hour, or it cannot be done at all: everybody is told. */
+  void reviewFailed(Node node, CallFailure failure) {
+    run.note(Text.of("review-break-glass", node.path, failure.message()));
+  }
+}

@@ -1,0 +1,120 @@
+package dev.tasuki.workflows.interpreter.gates;
+
+import dev.tasuki.protocol.notice.PageRequest;
+import dev.tasuki.protocol.notice.Paged;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ServiceCall;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How long an open approval request waits: approvers are reminded at half time; when its time is up
+ * the groups behind the approvers are paged and get as much time again; then it is given up.
+ */
+final class GateTimers {
+  private final Run run;
+
+  GateTimers(Run run) {
+    this.run = run;
+  }
+
+  /** The approval request has just been opened. */
+  void begin(Node node) {
+    GateMemory gate = run.gate(node);
+    gate.reminders = 0;
+    gate.escalated = false;
+    wait(node);
+  }
+
+  private void wait(Node node) {
+    GateMemory gate = run.gate(node);
+    Duration time = time(node);
+    gate.expires = Optional.of(run.now.plus(time));
+    start(node, Purpose.GATE_REMINDER, time.dividedBy(2), " is called to mind");
+  }
+
+  /** One timer at a time: each is two events of the history. */
+  private void start(Node node, Purpose purpose, Duration time, String what) {
+    run.gate(node).timer =
+        Optional.of(
+            run.timer(
+                node.path, purpose, time, "the approval request of " + run.label(node) + what));
+  }
+
+  /** The policy's, or the gate's own if that is shorter. */
+  private Duration time(Node node) {
+    Duration most = run.gate(node).policy.orElseThrow().expires();
+    return node.gate()
+        .flatMap(gate -> gate.expires())
+        .filter(own -> own.compareTo(most) < 0)
+        .orElse(most);
+  }
+
+  void remind(Node node) {
+    GateMemory gate = run.gate(node);
+    gate.reminders++;
+    Duration left = Duration.between(run.now, gate.expires.orElseThrow());
+    start(node, Purpose.GATE_EXPIRES, left, " expires");
+  }
+
+  /** Whether nobody is left to be asked. */
+  boolean exhausted(Node node) {
+    GateMemory gate = run.gate(node);
+    end(gate);
+    List<String> next = gate.policy.orElseThrow().escalation();
+    if (gate.escalated || next.isEmpty()) {
+      return true;
+    }
+    gate.escalated = true;
+    gate.policy = Optional.of(gate.policy.get().escalated());
+    page(node, "escalate", next, "Nobody answers");
+    wait(node);
+    return false;
+  }
+
+  /** Wakes approvers for the gate; once for each of its approval requests and reasons. */
+  void page(Node node, String why, List<String> wanted, String words) {
+    // The page names the run, and says what it asks.
+    List<String> groups =
+        run.start.body().occasion().flatMap(Occasion::restrictedTo).map(List::of).orElse(wanted);
+    GateMemory gate = run.gate(node);
+    run.call(
+        node.path,
+        ServiceCall.PAGE,
+        "",
+        new PageRequest(
+            run.reference,
+            run.reference.firstRunId() + ":" + node.path + ":" + gate.revision + ":" + why,
+            groups,
+            Run.cut(
+                "%s: %s (%s, %s, run %s)"
+                    .formatted(
+                        words,
+                        gate.ask,
+                        run.runbook.definition().title(),
+                        run.target(node).name(),
+                        run.reference.workflowId()),
+                1000)),
+        "pages " + String.join(", ", groups));
+  }
+
+  /** Who could not be paged is told to everybody. */
+  void paged(Paged paged) {
+    if (!paged.without().isEmpty()) {
+      run.note(Text.of("run.pager", String.join(", ", paged.without())));
+    }
+    paged.failed().forEach(failed -> run.note(Text.unkeyed(failed.sentence())));
+  }
+
+  /** Nothing is waited for any more. */
+  void end(GateMemory gate) {
+    gate.timer.ifPresent(run::dropTimer);
+    gate.timer = Optional.empty();
+  }
+}

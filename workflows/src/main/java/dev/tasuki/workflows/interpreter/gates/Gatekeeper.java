@@ -1,0 +1,194 @@
+package dev.tasuki.workflows.interpreter.gates;
+
+import dev.tasuki.attempt.Look;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.notice.Paged;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Receivers;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.guards.Guards;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Asks approvers, counts what they say, and sees that what runs is what they approved. */
+public final class Gatekeeper {
+  private final Run run;
+  private final Approvals approvals;
+  private final ApprovalRequests questions;
+  private final GateDecisions decisions;
+
+  public Gatekeeper(Run run, Guards guards) {
+    this.run = run;
+    this.approvals = new Approvals(run);
+    GateTimers timers = new GateTimers(run);
+    GateReviews reviews = new GateReviews(run, timers);
+    this.questions = new ApprovalRequests(run, guards, approvals, timers, reviews);
+    this.decisions = new GateDecisions(run, questions, reviews);
+    Receivers on = run.receivers;
+    on.callAbout(
+        Purpose.GATE_PLACE,
+        Target.class,
+        questions::placed,
+        (call, failure) -> questions.cannotAsk(call.node(), failure));
+    on.callAbout(Purpose.GATE_LOOK, Look.class, questions::looked, questions::cannotLook);
+    on.call(Purpose.GATE_POLICY, GatePolicy.class, questions::policyKnown, questions::cannotAsk);
+    on.timer(Purpose.GATE_REMINDER, timers::remind);
+    on.timer(Purpose.GATE_EXPIRES, questions::expired);
+    on.call(
+        Purpose.PAGE,
+        Paged.class,
+        (_, paged) -> timers.paged(paged),
+        (_, failure) -> run.note(Text.of("run.partly-paged", failure.message())));
+    on.call(Purpose.REVIEW, Object.class, (_, _) -> reviews.reviewAsked(), reviews::reviewFailed);
+  }
+
+  /**
+   * Asks the approval request of a gate.
+   *
+   * @param waiter the gate's own step, or one inside whose approval is void
+   */
+  public void ask(Node gate, Node waiter, List<Text> differences) {
+    questions.ask(gate, waiter, differences);
+  }
+
+  public void askAgain(Node held) {
+    questions.askAgain(held);
+  }
+
+  /** Whether approvers are asked at this path, in this revision. */
+  public boolean asks(String path, int revision) {
+    GateMemory gate = run.memory.gates.get(path);
+    return gate != null && gate.state == GateMemory.State.OPEN && gate.revision == revision;
+  }
+
+  /**
+   * Replaces an open approval request by one under today's policy; approvals so far are dropped.
+   */
+  public void askByCurrentPolicy(Node gate, Person person) {
+    ask(
+        gate,
+        run.tree.node(run.gate(gate).waiters.getFirst()),
+        List.of(Text.of("asked-again-by", person.name())));
+  }
+
+  public void premiseRead() {
+    questions.premiseRead();
+  }
+
+  public void close(Node gate) {
+    questions.close(gate);
+  }
+
+  public void check(DecisionRecord decision, Instant now, boolean late) {
+    decisions.check(decision, now, late);
+  }
+
+  public void decided(Signed<DecisionRecord> decision) {
+    decisions.decided(decision);
+  }
+
+  /**
+   * Whether a valid approval covers the step with its present inputs; if not, approvers are asked.
+   */
+  public boolean confirmInputs(Node node) {
+    Node gate = node.gatekeeper().orElseThrow();
+    if (run.gate(gate).state != GateMemory.State.PASSED) {
+      ask(gate, node, run.gate(gate).whyAskedAnew());
+      return false;
+    }
+    List<Text> differences =
+        approvals.differences(gate, node, run.step(node).input, Optional.empty());
+    Optional<Text> old = approvals.tooOld(gate);
+    if (!differences.isEmpty() || old.isPresent()) {
+      ask(gate, node, old.map(List::of).orElse(differences));
+      return false;
+    }
+    return true;
+  }
+
+  /** The same for what its last preview saw; from then on the step runs under that approval. */
+  public boolean confirmFacts(Node node, Look look) {
+    StepMemory step = run.step(node);
+    Node gate = node.gatekeeper().orElseThrow();
+    List<Text> differences = approvals.differences(gate, node, step.input, Optional.of(look));
+    if (!differences.isEmpty()) {
+      ask(gate, node, differences);
+      return false;
+    }
+    step.facts = Optional.of(approvals.factsOf(gate, node, look));
+    step.approval = Optional.of(new StepMemory.Approval(gate.path, run.gate(gate).revision));
+    return true;
+  }
+
+  /**
+   * The alert that the run answers to is over: the premise is read anew, and what approvers are
+   * asked says so. Who answers an older approval request has to look again.
+   */
+  public void alertResolved(Instant at) {
+    if (!run.memory.follows(RuleChange.RESOLVED_ALERT_IS_HEARD)
+        || run.start.body().alert().isEmpty()
+        || run.memory.alertResolved.isPresent()) {
+      return;
+    }
+    run.memory.alertResolved = Optional.of(at);
+    run.children().forEach(child -> run.orders.add(new RunOrder.TellAlertOver(child, at)));
+    if (run.memory.ending.isPresent()) {
+      return;
+    }
+    run.readPremise();
+    for (Map.Entry<String, GateMemory> entry : List.copyOf(run.memory.gates.entrySet())) {
+      GateMemory gate = entry.getValue();
+      if (gate.asking() && !gate.waiters.isEmpty()) {
+        ask(
+            run.tree.node(entry.getKey()),
+            run.tree.node(gate.waiters.getFirst()),
+            run.alertOver().stream().toList());
+      }
+    }
+  }
+
+  public List<RunView.Question> shown() {
+    List<RunView.Question> shown = new ArrayList<>();
+    List<Node> open =
+        run.tree.inOrder(run.memory.gates, gate -> gate.state == GateMemory.State.OPEN);
+    List<RunView.Excluded> excluded = open.isEmpty() ? List.of() : ExcludedApprovers.of(run);
+    for (Node node : open) {
+      GateMemory gate = run.gate(node);
+      shown.add(
+          new RunView.Question(
+              node.path,
+              gate.revision,
+              gate.digest,
+              gate.ask,
+              gate.risk,
+              gate.parts.stream().map(GateMemory.Part::shown).toList(),
+              gate.policy.orElseThrow().approvals(),
+              gate.approved().stream().map(Person::name).toList(),
+              Text.inEnglish(gate.differences()),
+              gate.opened.orElse(Instant.EPOCH),
+              gate.expires.orElse(Instant.EPOCH),
+              gate.reminders,
+              gate.escalated,
+              GateDecisions.toType(run, node, gate),
+              gate.asides.stream().map(CoveredCleanup::shown).toList(),
+              excluded,
+              gate.missing(),
+              gate.differences()));
+    }
+    return shown;
+  }
+}

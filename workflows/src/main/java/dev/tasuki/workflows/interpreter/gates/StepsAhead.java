@@ -1,0 +1,109 @@
+package dev.tasuki.workflows.interpreter.gates;
+
+import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runbook.expression.Reference;
+import dev.tasuki.workflows.interpreter.context.Frame;
+import dev.tasuki.workflows.interpreter.context.LoopItems;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepBindings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+
+/** What is known, when a gate is asked, of the steps inside it that have not run. */
+final class StepsAhead {
+  private final Run run;
+
+  StepsAhead(Run run) {
+    this.run = run;
+  }
+
+  /** The step inside the gate, not yet over, that a template tree or expression waits for. */
+  Optional<String> waitsFor(Node gate, Node reader, Object tree) {
+    return waitsFor(gate, reader, StepBindings.read(tree));
+  }
+
+  private Optional<String> waitsFor(Node gate, Node reader, SortedSet<Reference> read) {
+    return read.stream()
+        .flatMap(reference -> waitsFor(gate, reader, reference).stream())
+        .findFirst();
+  }
+
+  private Optional<String> waitsFor(Node gate, Node reader, Reference reference) {
+    if (reference.root().equals("params")) {
+      return parameter(gate, reader, reference);
+    }
+    return run.scope
+        .meant(reader, reference)
+        .filter(node -> (node.inside(gate) && !run.step(node).over()) || run.dryRun.lacks(node))
+        .map(node -> node.path);
+  }
+
+  /** A block's parameter is known when what it is given is. */
+  private Optional<String> parameter(Node gate, Node reader, Reference reference) {
+    Frame frame = reader.frame.withParameters();
+    if (frame.kind != Frame.Kind.BLOCK) {
+      return Optional.empty();
+    }
+    Node block = frame.owner.orElseThrow();
+    Object given = ((Step.Block) block.step).with().get(reference.name());
+    return given == null || run.step(block).entered || !block.inside(gate)
+        ? Optional.empty()
+        : waitsFor(gate, block, given);
+  }
+
+  /** Everything that stands inside the gate, with the items of loops whose lists are known. */
+  List<Node> inside(Node gate) {
+    List<Node> all = new ArrayList<>();
+    collect(gate, gate, all);
+    return all;
+  }
+
+  private void collect(Node gate, Node node, List<Node> all) {
+    if (run.step(node).over() || !comesAbout(gate, node)) {
+      return;
+    }
+    all.add(node);
+    if (node.step instanceof Step.Loop loop
+        && !run.step(node).entered
+        && waitsFor(gate, node, loop.in()).isEmpty()) {
+      LoopItems.foresee(run, node);
+    }
+    Optional<Integer> chosen =
+        node.step instanceof Step.Choose choose ? chosen(gate, node, choose) : Optional.empty();
+    for (Node child : node.children) {
+      if (chosen.isEmpty() || chosen.get() == child.part) {
+        collect(gate, child, all);
+      }
+    }
+  }
+
+  /** Whether its {@code when} does not say, as far as is known now, that it does not run. */
+  private boolean comesAbout(Node gate, Node node) {
+    Optional<Expression> when = node.step.head().when();
+    return node == gate
+        || when.isEmpty()
+        || waitsFor(gate, node, when.get()).isPresent()
+        || Expressions.test(when.get(), run.scope.of(node));
+  }
+
+  private Optional<Integer> chosen(Node gate, Node node, Step.Choose choose) {
+    if (run.step(node).entered) {
+      return Optional.of(run.step(node).chosen);
+    }
+    for (int i = 0; i < choose.cases().size(); i++) {
+      Expression when = choose.cases().get(i).when();
+      if (waitsFor(gate, node, when).isPresent()) {
+        return Optional.empty();
+      }
+      if (Expressions.test(when, run.scope.of(node))) {
+        return Optional.of(i);
+      }
+    }
+    return Optional.of(choose.cases().size());
+  }
+}

@@ -1,0 +1,211 @@
+package dev.tasuki.workflows.interpreter.guards;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.definition.GuardUse;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepBindings;
+import dev.tasuki.workflows.interpreter.context.Walk;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.PremiseMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads the guards around a step afresh, directly before it begins. In one run only one step at a
+ * time does so, up to its first attempt; between runs the lock sees to it.
+ */
+public final class Guards {
+  private final Run run;
+  private final Premise premise;
+
+  public Guards(Run run) {
+    this.run = run;
+    this.premise = new Premise(run, this);
+  }
+
+  /** What the reading of all guards around a step has come to. */
+  sealed interface Reading {
+    record UnderWay() implements Reading {}
+
+    record Passes() implements Reading {}
+
+    /**
+     * One of them does not hold, or cannot be read.
+     *
+     * @param guard its id; empty where it could not be given what it takes
+     */
+    record Fails(RunbookError code, String guard, Text detail) implements Reading {
+      Text inWords() {
+        return guard.isEmpty() ? detail : Text.of("run.guard", guard, detail);
+      }
+    }
+  }
+
+  /** Whether something is read before this step begins. */
+  public boolean wanted(Node node) {
+    return premise.wanted(node) || guarded(node);
+  }
+
+  /** Whether guards are read: where it is disruptive, or asked users. */
+  private boolean guarded(Node node) {
+    if (node.aside()
+        || run.start.body().mode() == Mode.DIAGNOSE
+        || run.tree.guards(node).isEmpty()) {
+      return false;
+    }
+    return switch (node.step) {
+      case Step.Action _ -> run.tree.risk(node).atLeast(Risk.DISRUPTIVE);
+      case Step.Run _ -> true;
+      case Step.Composite _, Step.Block _ -> node.gate().isPresent();
+      case Step.Leaf _ -> false;
+    };
+  }
+
+  /** What was read before is forgotten. */
+  public void begin(Node node) {
+    forget(node);
+    StepMemory step = run.step(node);
+    step.readGuards();
+    step.premise = 0;
+    if (premise.wanted(node)) {
+      run.readPremise();
+      step.premise = run.memory.premise.asked;
+    }
+  }
+
+  void forget(Node node) {
+    for (Node guard : run.tree.guards(node)) {
+      run.memory
+          .steps
+          .keySet()
+          .removeIf(p -> p.equals(guard.path) || p.startsWith(guard.path + "/"));
+    }
+  }
+
+  /** Whether the premise and all guards let the step begin; a failing one holds it. */
+  public boolean advance(Node node, Walk walk) {
+    if (!premiseHolds(node)) {
+      return false;
+    }
+    if (!guarded(node)) {
+      return true;
+    }
+    Optional<String> other = run.memory.guarding.filter(path -> !path.equals(node.path));
+    if (other.isPresent()) {
+      run.step(node).say(Text.of("guards-are-read-first", other.get()));
+      return false;
+    }
+    run.memory.guarding = Optional.of(node.path);
+    return switch (read(node, walk)) {
+      case Reading.UnderWay _ -> false;
+      case Reading.Passes _ -> {
+        release();
+        yield true;
+      }
+      case Reading.Fails fails -> {
+        release();
+        run.ends.hold(node, Hold.Kind.STEP, fails.code(), fails.inWords(), false);
+        yield false;
+      }
+    };
+  }
+
+  private boolean premiseHolds(Node node) {
+    StepMemory step = run.step(node);
+    if (step.premise == 0) {
+      return true;
+    }
+    if (!premise.read(step.premise)) {
+      return false;
+    }
+    step.premise = 0;
+    Optional<PremiseMemory.Trouble> trouble = premise.trouble();
+    trouble.ifPresent(no -> run.ends.hold(node, Hold.Kind.STEP, no.code(), no.whyText(), false));
+    return trouble.isEmpty();
+  }
+
+  /** Reads the guards around a step, one after the other. */
+  Reading read(Node node, Walk walk) {
+    List<Node> covers = covers(node);
+    List<Node> guards = run.tree.guards(node);
+    for (int i = 0; i < guards.size(); i++) {
+      Node guard = guards.get(i);
+      try {
+        give(guard, covers.get(i));
+      } catch (RunbookException e) {
+        return new Reading.Fails(e.error(), "", e.text());
+      }
+      if (!walk.advance(guard)) {
+        return new Reading.UnderWay();
+      }
+      StepMemory read = run.step(guard);
+      if (read.state() != StepState.DONE) {
+        return new Reading.Fails(
+            read.code.orElse(RunbookError.ASSERT_FAILED),
+            run.tree.guard(guard).id(),
+            read.detail());
+      }
+    }
+    return new Reading.Passes();
+  }
+
+  private void give(Node guard, Node cover) {
+    StepMemory step = run.step(guard);
+    if (step.entered) {
+      return;
+    }
+    Node origin = guard.origin.orElseThrow();
+    GuardUse use =
+        cover
+            .step
+            .cover()
+            .guards()
+            .get(run.tree.guards(origin).indexOf(guard) - covers(origin).indexOf(cover));
+    step.input =
+        StepBindings.given(run.tree.guard(guard).parameters(), use.with(), run.scope.of(cover));
+    step.entered = true;
+  }
+
+  /** For each guard the step that names it. */
+  private List<Node> covers(Node node) {
+    List<Node> covers = new ArrayList<>();
+    for (Node cover : node.outwards().reversed()) {
+      cover.step.cover().guards().forEach(_ -> covers.add(cover));
+    }
+    return covers;
+  }
+
+  /** Others may read theirs. */
+  void release() {
+    run.memory.guarding = Optional.empty();
+    run.again = true;
+  }
+
+  /** Whether the run still rests on its premise. */
+  public boolean premiseCounts() {
+    return premise.counts();
+  }
+
+  /** Whether a reading of the premise has come to its end. */
+  public boolean advancePremise(Walk walk) {
+    return premise.advance(walk);
+  }
+
+  /** Why nobody knows whether the premise holds. */
+  public Optional<PremiseMemory.Trouble> premiseProblem() {
+    return premise.trouble();
+  }
+
+  public void dropPremise(Walk walk) {
+    premise.drop(walk);
+  }
+}

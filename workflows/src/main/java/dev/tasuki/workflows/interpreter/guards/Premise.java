@@ -1,0 +1,155 @@
+package dev.tasuki.workflows.interpreter.guards;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.Walk;
+import dev.tasuki.workflows.interpreter.state.PremiseMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.util.Optional;
+
+/**
+ * What must still be true for the run to be worth anything. It is read anew before approvers are
+ * asked, once they have answered, before the first changes, and whenever the run is held or hears
+ * that its alert is over. Where it is no longer true the run undoes what it had begun and ends.
+ *
+ * <p>It counts until the first change that disrupts: after that the run itself may have made it
+ * untrue.
+ */
+final class Premise {
+  private final Run run;
+  private final Guards guards;
+
+  Premise(Run run, Guards guards) {
+    this.run = run;
+    this.guards = guards;
+  }
+
+  /** Whether the run still rests on it. */
+  boolean counts() {
+    return run.hasPremise()
+        && run.start.body().mode() == Mode.EXECUTE
+        && run.memory.ending.isEmpty()
+        && !changed(Risk.DISRUPTIVE);
+  }
+
+  /** Whether it is read before this step begins. */
+  boolean wanted(Node node) {
+    if (node.aside() || !counts()) {
+      return false;
+    }
+    return switch (node.step) {
+      case Step.Action _ ->
+          run.tree.changes(node)
+              && (node.gate().isPresent()
+                  || run.tree.risk(node).atLeast(Risk.DISRUPTIVE)
+                  || !changed(Risk.REVERSIBLE));
+      case Step.Run _ -> true;
+      case Step.Composite _, Step.Block _ -> node.gate().isPresent();
+      case Step.Leaf _ -> false;
+    };
+  }
+
+  /** Whether the run may have changed something that risks as much. */
+  private boolean changed(Risk least) {
+    return run.memory.stack.stream()
+        .anyMatch(
+            entry ->
+                switch (entry.kind) {
+                  case FINALLY -> false;
+                  case CHILD -> true;
+                  case UNDO -> {
+                    Node node = run.tree.node(entry.path);
+                    yield run.tree.risk(node).atLeast(least) && mayHaveChanged(run.step(node));
+                  }
+                });
+  }
+
+  private static boolean mayHaveChanged(StepMemory step) {
+    return step.unknown
+        || step.mayHaveChanged()
+        || step.phase() instanceof StepPhase.Acting
+        || step.phase() instanceof StepPhase.Probing;
+  }
+
+  /** Reads on, as far as it goes without a new event; whether a reading has come to its end. */
+  boolean advance(Walk walk) {
+    PremiseMemory memory = run.memory.premise;
+    if (memory.asked == memory.read) {
+      return false;
+    }
+    while (memory.asked > memory.read) {
+      if (!counts()) {
+        forget();
+        return true;
+      }
+      Node all = run.tree.premise().orElseThrow();
+      if (memory.reading == 0) {
+        memory.reading = memory.asked;
+        guards.forget(all);
+      }
+      switch (guards.read(all, walk)) {
+        case Guards.Reading.UnderWay _ -> {
+          return false;
+        }
+        case Guards.Reading.Passes _ -> over(Optional.empty());
+        case Guards.Reading.Fails fails when untrue(fails.code()) -> {
+          forget();
+          run.end(
+              RunState.NO_ACTION,
+              Text.of("there-nothing-left", Run.cut(fails.detail(), 500)),
+              true);
+          return true;
+        }
+        case Guards.Reading.Fails fails ->
+            over(
+                Optional.of(
+                    new PremiseMemory.Trouble(
+                        fails.code(), fails.inWords().english(), fails.inWords())));
+      }
+    }
+    return true;
+  }
+
+  /** An assert says so, or what the run is about is gone. */
+  private static boolean untrue(RunbookError code) {
+    return code == RunbookError.ASSERT_FAILED || code == RunbookError.TARGET_NOT_FOUND;
+  }
+
+  /** Whoever asked after it began wants another one. */
+  private void over(Optional<PremiseMemory.Trouble> trouble) {
+    PremiseMemory memory = run.memory.premise;
+    memory.read = memory.reading;
+    memory.reading = 0;
+    memory.trouble = trouble;
+  }
+
+  private void forget() {
+    run.memory.premise.reading = run.memory.premise.asked;
+    over(Optional.empty());
+  }
+
+  /** Whether a reading has come to its end that began once it was asked for so often. */
+  boolean read(int asked) {
+    return !counts() || run.memory.premise.read >= asked;
+  }
+
+  /** Why nobody knows whether it holds; empty where it does, or counts no more. */
+  Optional<PremiseMemory.Trouble> trouble() {
+    return run.memory.premise.trouble.filter(_ -> counts());
+  }
+
+  /** Drops a reading that is under way. */
+  void drop(Walk walk) {
+    if (run.memory.premise.reading > 0) {
+      run.tree.guards(run.tree.premise().orElseThrow()).forEach(walk::quiet);
+    }
+    forget();
+  }
+}

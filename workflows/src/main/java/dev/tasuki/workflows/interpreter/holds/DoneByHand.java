@@ -1,0 +1,121 @@
+package dev.tasuki.workflows.interpreter.holds;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.input.FilledAnswer;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.Kept;
+import dev.tasuki.values.type.Values;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepBindings;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.undo.Unwinder;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Takes the word of a person that a held step's work is done. */
+final class DoneByHand {
+  private final Run run;
+  private final HeldInputs heldInputs;
+  private final Unwinder unwinder;
+
+  DoneByHand(Run run, HeldInputs heldInputs, Unwinder unwinder) {
+    this.run = run;
+    this.heldInputs = heldInputs;
+    this.unwinder = unwinder;
+  }
+
+  /** Changes nothing. */
+  void check(Node node, Hold hold, CommandRecord command) {
+    if (command.proof().length() > CommandRecord.LONGEST_PROOF) {
+      throw new RunbookException(
+          RunbookError.PROOF_MISSING,
+          Text.of("proof-characters-name", command.proof().length(), CommandRecord.LONGEST_PROOF));
+    }
+    if (HeldInputs.proofNeeded(hold) && command.proof().isBlank()) {
+      throw new RunbookException(RunbookError.PROOF_MISSING, Text.of("done-by-hand"));
+    }
+    boolean fillable =
+        node.step instanceof Step.Action && !node.aside() && hold.kind() != Hold.Kind.DEBT;
+    if (!fillable) {
+      if (!command.fields().isEmpty()) {
+        throw new RunbookException(
+            RunbookError.PARAMETER_INVALID, Text.of("nothing-read-what", node.path));
+      }
+      return;
+    }
+    FilledAnswer answer = heldInputs.answer(node);
+    List<String> wrong =
+        answer.complaints(
+            answer.typed(command.fields()), missing(node, heldInputs.needed(node, hold)));
+    if (!wrong.isEmpty()) {
+      throw new RunbookException(RunbookError.PARAMETER_INVALID, String.join("\n- ", wrong));
+    }
+  }
+
+  /** Of what is needed, all that an answer before has not given. */
+  private List<String> missing(Node node, List<String> needed) {
+    SortedMap<String, Object> known = before(node);
+    return needed.stream().filter(name -> !known.containsKey(name)).toList();
+  }
+
+  /** What its last answer gave, such as that of an {@code until} that did not come to hold. */
+  private SortedMap<String, Object> before(Node node) {
+    StepMemory step = run.step(node);
+    return StepBindings.byName(
+        node.action().keep().isEmpty()
+            ? step.output.orElse(null)
+            : step.value.map(Kept::read).orElse(null));
+  }
+
+  Text carryOut(Node node, CommandRecord command) {
+    StepMemory step = run.step(node);
+    Hold hold = step.hold.orElseThrow();
+    boolean debt = hold.kind() == Hold.Kind.DEBT;
+    step.unknown = false;
+    step.began = true;
+    step.changed = true;
+    step.code = Optional.empty();
+    String proof = command.proof().isBlank() ? "" : " (" + command.proof() + ")";
+    String said = command.person().name() + ": " + command.reason() + proof;
+    if (debt) {
+      run.over(node, StepState.DONE, Text.of("done-by-hand-by", said));
+      unwinder.doneByHand(node);
+      return Text.of("answer.hand");
+    }
+    if (node.step instanceof Step.Action && !node.aside()) {
+      fill(node, step, command);
+      if (run.tree.changes(node)) {
+        run.registerUndo(node);
+      }
+    }
+    boolean happened = hold.unknown();
+    run.over(node, StepState.DONE, Text.of(happened ? "happened-says" : "done-by-hand-by", said));
+    return Text.of(happened ? "answer.happened" : "answer.hand");
+  }
+
+  private void fill(Node node, StepMemory step, CommandRecord command) {
+    if (command.fields().isEmpty() && !run.readers.any(node)) {
+      return;
+    }
+    FilledAnswer answer = heldInputs.answer(node);
+    SortedMap<String, Object> filled = before(node);
+    if (node.action().keep().isEmpty()) {
+      filled.putAll(answer.typed(command.fields()));
+      step.output = Optional.of(filled);
+      return;
+    }
+    answer
+        .typed(command.fields())
+        .forEach((name, json) -> filled.put(name, Values.fromJson(json, answer.type(name))));
+    step.output = Optional.of(new TreeMap<>());
+    step.value = Optional.of(Kept.write(filled));
+  }
+}

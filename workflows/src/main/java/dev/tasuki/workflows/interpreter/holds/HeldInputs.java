@@ -1,0 +1,101 @@
+package dev.tasuki.workflows.interpreter.holds;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.input.FilledAnswer;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.values.type.ValueType;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** What a person may change in a held step, or has to fill in for it. */
+final class HeldInputs {
+  private final Run run;
+
+  HeldInputs(Run run) {
+    this.run = run;
+  }
+
+  /** Why a retry cannot run the step with other inputs; empty if it can. */
+  Optional<String> unchangeable(Node node, Hold hold) {
+    if (node.aside() || !(node.step instanceof Step.Action)) {
+      return Optional.of("it is no action of the runbook's body");
+    }
+    if (hold.code() == RunbookError.EVIDENCE_LOST && run.tree.changes(node)) {
+      return Optional.of("it has acted, and only its evidence is to be stored");
+    }
+    return switch (hold.kind()) {
+      case STEP -> Optional.empty();
+      case UNKNOWN ->
+          switch (run.facts(node).repeat()) {
+            case PROBE, ASK -> Optional.empty();
+            case SAFE, TOKEN ->
+                Optional.of(
+                    "its last attempt may have happened, and is to be repeated as it was first");
+          };
+      case GATE ->
+          run.memory.follows(RuleChange.INPUTS_CHANGE_AT_A_HELD_GATE)
+              ? Optional.empty()
+              : Optional.of("it waits for an approval");
+      case GROUP, MAX_DURATION, RESET, FREEZE, UNDO_ASKED, DEBT ->
+          Optional.of("it does not wait for an action that failed");
+    };
+  }
+
+  /** Inputs that a retry may change: all but those that decide what the action does. */
+  List<String> changeable(Node node, Hold hold) {
+    if (unchangeable(node, hold).isPresent()) {
+      return List.of();
+    }
+    TreeSet<String> names = new TreeSet<>(input(node).keySet());
+    run.facts(node).chosenBy().forEach(names::remove);
+    return List.copyOf(names);
+  }
+
+  /** With which a step ran, or would run, as far as it is known. */
+  SortedMap<String, Object> input(Node node) {
+    SortedMap<String, Object> input = new TreeMap<>();
+    if (node.step instanceof Step.Action action && node.role != Node.Role.INVERSE) {
+      input.putAll(action.with());
+    }
+    input.putAll(run.step(node).input);
+    input.putAll(run.step(node).changed());
+    return input;
+  }
+
+  /** What a person who has done its work fills in. */
+  FilledAnswer answer(Node node) {
+    ValueType output = run.facts(node).output();
+    Step.Action action = node.action();
+    return action.keep().isEmpty()
+        ? FilledAnswer.whole(output)
+        : FilledAnswer.kept(action.keep(), output);
+  }
+
+  /** The fields of its answer that later steps read as surely there. */
+  List<String> needed(Node node, Hold hold) {
+    if (node.aside() || !(node.step instanceof Step.Action) || !hold.ways().contains(WayOn.DONE)) {
+      return List.of();
+    }
+    // What is on its way out has nothing behind it that reads.
+    if (run.memory.ending.isPresent() || !run.readers.any(node)) {
+      return List.of();
+    }
+    FilledAnswer answer = answer(node);
+    return run.readers.fields(node, new TreeSet<>(answer.fields().keySet())).stream()
+        .filter(name -> !(answer.type(name) instanceof ValueType.Maybe))
+        .toList();
+  }
+
+  /** Who says that something was done by hand says where it can be seen. */
+  static boolean proofNeeded(Hold hold) {
+    return !hold.unknown() && hold.ways().contains(WayOn.DONE);
+  }
+}

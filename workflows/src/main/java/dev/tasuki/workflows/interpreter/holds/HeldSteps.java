@@ -1,0 +1,301 @@
+package dev.tasuki.workflows.interpreter.holds;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.pause.Frozen;
+import dev.tasuki.protocol.pause.Standstill;
+import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.runbook.definition.Phase;
+import dev.tasuki.runbook.definition.PhaseName;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.input.ChangedInputs;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.attempts.Attempts;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ValueText;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.undo.Unwinder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Where responders' orders about held steps come in: checked first, then carried out. */
+public final class HeldSteps {
+  private static final int MOST_ORDERS = 20;
+
+  private final Run run;
+  private final Gatekeeper gates;
+  private final Attempts attempts;
+  private final HeldInputs heldInputs;
+  private final Retries retries;
+  private final DoneByHand byHand;
+
+  public HeldSteps(Run run, Gatekeeper gates, Attempts attempts, Unwinder unwinder) {
+    this.run = run;
+    this.gates = gates;
+    this.attempts = attempts;
+    this.heldInputs = new HeldInputs(run);
+    this.retries = new Retries(run, heldInputs, gates, attempts, unwinder);
+    this.byHand = new DoneByHand(run, heldInputs, unwinder);
+  }
+
+  /** Changes nothing. */
+  public void check(CommandRecord command) {
+    run.clicks.checkRun(command.workflowId(), command.firstRunId());
+    if (run.clicks.told(command.clickId(), command.person()).isPresent()) {
+      return;
+    }
+    if (run.memory.outcome.isPresent()) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD, Text.of("refused.over", run.memory.outcome.get().word()));
+    }
+    boolean abort = command.wayOn() == WayOn.ABORT;
+    if (!(abort && command.step().isEmpty()) && !asksAgain(command)) {
+      checkHeld(command);
+    }
+    if (command.wayOn() != WayOn.RETRY && command.reason().isBlank()) {
+      throw new RunbookException(
+          RunbookError.REASON_MISSING, Text.of("refused.why", command.wayOn().word()));
+    }
+    if (!command.proof().isEmpty() && command.wayOn() != WayOn.DONE) {
+      throw new RunbookException(
+          RunbookError.PROOF_MISSING, Text.of("only-done-takes", command.wayOn().word()));
+    }
+    boolean undoing = run.memory.ending.map(RunMemory.Ending::undo).orElse(false);
+    if (abort && command.undo() && undoing && !unknownAt(command.step())) {
+      throw new RunbookException(RunbookError.NOT_HELD, Text.of("undo-under-way"));
+    }
+  }
+
+  /** A retry of an open approval request, whose groups may be gone from tasuki.yml. */
+  private boolean asksAgain(CommandRecord command) {
+    return command.wayOn() == WayOn.RETRY
+        && command.fields().isEmpty()
+        && gates.asks(command.step(), command.revision())
+        && !run.holds().containsKey(command.step());
+  }
+
+  private boolean unknownAt(String path) {
+    return run.tree.find(path).map(n -> run.step(n).unknown && !n.aside()).orElse(false);
+  }
+
+  private void checkHeld(CommandRecord command) {
+    StepMemory step = run.memory.steps.get(command.step());
+    Optional<Hold> hold = step == null ? Optional.empty() : step.hold;
+    if (hold.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD, Text.of("refused.held", command.step(), heldSteps()));
+    }
+    if (hold.get().revision() != command.revision()) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD,
+          Text.of("been-held-anew", command.step(), hold.get().revision(), command.revision()));
+    }
+    if (!hold.get().ways().contains(command.wayOn())) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD,
+          Text.of(
+              "refused.way",
+              command.step(),
+              command.wayOn().word(),
+              String.join(", ", hold.get().ways().stream().map(WayOn::word).toList())));
+    }
+    if (command.wayOn() == WayOn.PASS) {
+      checkPass(command, run.step(run.tree.node(command.step())));
+    }
+    boolean passesOver =
+        command.wayOn() == WayOn.SKIP || (command.wayOn() == WayOn.DONE && !hold.get().unknown());
+    if (passesOver && verifies(command.step())) {
+      boolean approver =
+          run.memory.gates.values().stream()
+              .flatMap(g -> g.policy.stream())
+              .allMatch(p -> Quorum.mayDecide(p, command.person()));
+      if (!approver) {
+        throw new RunbookException(
+            RunbookError.NOT_APPROVER, Text.of("verifies-change-only", command.step()));
+      }
+    }
+    Node node = run.tree.node(command.step());
+    switch (command.wayOn()) {
+      case RETRY -> retries.check(node, hold.get(), command);
+      case DONE -> byHand.check(node, hold.get(), command);
+      case SKIP, UNDO, ABORT, PASS -> {
+        if (!command.fields().isEmpty()) {
+          throw new RunbookException(
+              RunbookError.PARAMETER_INVALID,
+              Text.of("takes-no-fields", command.wayOn().word(), command.fields().keySet()));
+        }
+      }
+    }
+  }
+
+  /** Changes nothing. */
+  public void checkInputs(CommandRecord command, ChangedInputs inputs) {
+    Optional<Node> node = run.tree.find(command.step());
+    boolean counted = run.clicks.told(command.clickId(), command.person()).isPresent();
+    if (counted || command.wayOn() != WayOn.RETRY || command.fields().isEmpty()) {
+      return;
+    }
+    if (node.isPresent() && node.get().step instanceof Step.Action action) {
+      List<String> wrong =
+          inputs.complaints(action.action(), heldInputs.input(node.get()), command.fields());
+      if (!wrong.isEmpty()) {
+        throw new RunbookException(RunbookError.PARAMETER_INVALID, String.join("\n- ", wrong));
+      }
+    }
+  }
+
+  /** The handler looks whose word it is, by its own configuration, once more. */
+  private void checkPass(CommandRecord command, StepMemory step) {
+    List<String> approvers =
+        step.standstill.flatMap(Standstill::frozen).map(Frozen::approvers).orElse(List.of());
+    String name = command.person().name();
+    if (!Quorum.inAny(command.person(), approvers)) {
+      throw new RunbookException(
+          RunbookError.NOT_APPROVER,
+          Text.of("none-groups-may-let", name, String.join(", ", approvers)));
+    }
+    if (name.equals(run.start.body().requester().name())) {
+      throw new RunbookException(
+          RunbookError.REQUESTER_EXCLUDED, Text.of("asked-run-somebody", name));
+    }
+  }
+
+  private boolean verifies(String path) {
+    List<Step> verify = new ArrayList<>();
+    for (Phase phase : run.runbook.definition().body()) {
+      if (phase.name() == PhaseName.VERIFY) {
+        verify.addAll(phase.steps());
+      }
+    }
+    return run.tree
+        .find(path)
+        .filter(
+            n ->
+                run.tree.root().children.stream()
+                    .anyMatch(top -> n.inside(top) && verify.contains(top.step)))
+        .isPresent();
+  }
+
+  private String heldSteps() {
+    return ValueText.paths(run.memory.steps, step -> step.hold.isPresent(), "nothing");
+  }
+
+  public void carryOut(Signed<CommandRecord> order) {
+    CommandRecord command = order.body();
+    if (run.clicks.told(command.clickId(), command.person()).isPresent()) {
+      return;
+    }
+    if (asksAgain(command)) {
+      gates.askByCurrentPolicy(run.tree.node(command.step()), command.person());
+      run.clicks.count(command.clickId(), command.person(), Text.of("asked-again"));
+      return;
+    }
+    attempts.forgetFreeze(command.step());
+    Text answer =
+        switch (command.wayOn()) {
+          case RETRY -> retries.carryOut(run.tree.node(command.step()), order);
+          case SKIP -> skip(run.tree.node(command.step()), command);
+          case DONE -> byHand.carryOut(run.tree.node(command.step()), command);
+          case UNDO -> undo(command);
+          case ABORT -> abort(command);
+          case PASS -> pass(run.tree.node(command.step()), order);
+        };
+    run.clicks.count(command.clickId(), command.person(), answer);
+    remember(command);
+  }
+
+  private void remember(CommandRecord command) {
+    if (run.memory.orders.size() == MOST_ORDERS) {
+      run.memory.orders.removeFirst();
+      run.memory.ordersLeftOut++;
+    }
+    run.memory.orders.add(
+        new RunView.Answered(
+            command.step(),
+            command.revision(),
+            command.wayOn().word(),
+            command.person().name(),
+            command.at(),
+            ShortText.of(command.reason(), 300),
+            new TreeMap<>(),
+            true));
+  }
+
+  private Text pass(Node node, Signed<CommandRecord> order) {
+    StepMemory step = run.step(node);
+    step.pass = Optional.of(order);
+    run.note(
+        Text.of("let-pass-freeze", order.body().person().name(), node.path, order.body().reason()));
+    attempts.goOn(node);
+    return Text.of("answer.freeze");
+  }
+
+  private Text skip(Node node, CommandRecord command) {
+    StepMemory step = run.step(node);
+    String said = command.person().name() + ": " + command.reason();
+    if (step.unknown) {
+      if (step.attempts == 1) {
+        step.began = false;
+      }
+      run.ends.stopped(node, Text.of("did-not-happen", said));
+      return Text.of("answer.not");
+    }
+    run.over(node, StepState.SKIPPED, Text.of("skipped-by", said));
+    return Text.of("answer.skipped");
+  }
+
+  /** What nobody knows the outcome of is asked about first; what runs beside is awaited. */
+  private Text undo(CommandRecord command) {
+    Text message = Text.of("run.undone", command.person().name(), command.reason());
+    run.end(RunState.FAILED, message, true);
+    return Text.of("answer.undone");
+  }
+
+  private Text abort(CommandRecord command) {
+    Text message = Text.of("run.aborted", command.person().name(), command.reason());
+    boolean undo = command.undo();
+    run.stop(RunState.ABORTED, message, undo);
+    run.tree
+        .find(command.step())
+        .filter(n -> run.step(n).unknown && !n.aside() && !n.root())
+        .ifPresent(n -> run.ends.stopped(n, Text.of("outcome-unknown-counted")));
+    return Text.of(undo ? "answer.undo" : "answer.left");
+  }
+
+  public List<RunView.Held> shown() {
+    List<RunView.Held> held = new ArrayList<>();
+    run.holds().forEach((path, hold) -> held.add(held(run.tree.node(path), hold)));
+    return held;
+  }
+
+  private RunView.Held held(Node node, Hold hold) {
+    boolean action = node.step instanceof Step.Action;
+    return new RunView.Held(
+        node.path,
+        hold.revision(),
+        hold.why(),
+        hold.code().id(),
+        hold.unknown(),
+        hold.ways().stream().map(WayOn::word).toList(),
+        hold.since(),
+        node.step instanceof Step.Action own ? own.action() : "",
+        action ? heldInputs.input(node) : new TreeMap<>(),
+        hold.ways().contains(WayOn.RETRY) ? heldInputs.changeable(node, hold) : List.of(),
+        heldInputs.needed(node, hold),
+        HeldInputs.proofNeeded(hold),
+        hold.whyText());
+  }
+}

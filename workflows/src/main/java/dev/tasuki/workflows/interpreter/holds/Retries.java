@@ -1,0 +1,210 @@
+package dev.tasuki.workflows.interpreter.holds;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.expression.Reference;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.attempts.Attempts;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepBindings;
+import dev.tasuki.workflows.interpreter.context.ValueText;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.undo.Unwinder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
+
+/** Tries held steps again, as they were or with other inputs. */
+final class Retries {
+  private final Run run;
+  private final HeldInputs heldInputs;
+  private final Gatekeeper gates;
+  private final Attempts attempts;
+  private final Unwinder unwinder;
+
+  Retries(Run run, HeldInputs heldInputs, Gatekeeper gates, Attempts attempts, Unwinder unwinder) {
+    this.run = run;
+    this.heldInputs = heldInputs;
+    this.gates = gates;
+    this.attempts = attempts;
+    this.unwinder = unwinder;
+  }
+
+  /** Changes nothing. Whether values fit the action is for the catalogue to say. */
+  void check(Node node, Hold hold, CommandRecord command) {
+    if (command.fields().isEmpty()) {
+      return;
+    }
+    Optional<String> why = heldInputs.unchangeable(node, hold);
+    if (why.isPresent()) {
+      throw new RunbookException(
+          RunbookError.NOT_HELD,
+          "\"" + node.path + "\" cannot be tried again with other inputs: " + why.get());
+    }
+    for (String constant : run.facts(node).chosenBy()) {
+      if (command.fields().containsKey(constant)) {
+        throw new RunbookException(
+            RunbookError.PARAMETER_INVALID, Text.of("input-decides-what", constant));
+      }
+    }
+  }
+
+  Text carryOut(Node node, Signed<CommandRecord> order) {
+    StepMemory step = run.step(node);
+    Hold hold = step.hold.orElseThrow();
+    step.hold = Optional.empty();
+    step.say(Text.EMPTY);
+    step.showRunning();
+    if (!order.body().fields().isEmpty()) {
+      changed(node, step, order);
+      if (hold.kind() == Hold.Kind.GATE) {
+        gates.askAgain(node);
+      }
+      List<Text> said = new ArrayList<>(List.of(Text.of("answer.again.inputs")));
+      for (Text note : unchanged(node, order.body())) {
+        run.note(note);
+        said.add(Text.of("mind-that", note));
+      }
+      return Text.join(" ", said);
+    }
+    again(node, step, hold);
+    return Text.of("answer.again");
+  }
+
+  private void changed(Node node, StepMemory step, Signed<CommandRecord> order) {
+    CommandRecord command = order.body();
+    if (step.unknown) {
+      // To try it with other inputs says, too, that the last attempt did not happen.
+      step.unknown = false;
+      step.began = step.began && step.attempts > 1;
+    }
+    step.change(order, step.began && run.tree.changes(node));
+    run.memory.changers.add(command.person().name());
+    run.note(
+        Text.of(
+            "changed-inputs-at",
+            command.person().name(),
+            node.path,
+            command.at(),
+            ValueText.of(command.fields())));
+    fresh(node, step);
+  }
+
+  /** The steps to come that the runbook gives the same as this one, and that keep it. */
+  private List<Text> unchanged(Node node, CommandRecord command) {
+    SortedMap<String, Object> with = node.action().with();
+    List<Text> notes = new ArrayList<>();
+    if (!run.memory.follows(RuleChange.RETRY_NAMES_UNCHANGED_STEPS)) {
+      return notes;
+    }
+    for (String input : command.fields().keySet()) {
+      Object written = with.get(input);
+      List<String> keep =
+          run.tree.body().stream()
+              .filter(other -> other != node && !run.step(other).over())
+              .filter(other -> other.step instanceof Step.Action action && gives(action, written))
+              .map(other -> other.path)
+              .toList();
+      if (!keep.isEmpty()) {
+        notes.add(
+            Text.of(
+                "changed-alone-these", input, node.path, Run.cut(String.join(", ", keep), 150)));
+      }
+    }
+    return notes;
+  }
+
+  /** Only what depends on something can be meant to be the same. */
+  private static boolean gives(Step.Action action, @Nullable Object written) {
+    return written instanceof String text
+        && text.contains("${")
+        && action.with().containsValue(text);
+  }
+
+  private void again(Node node, StepMemory step, Hold hold) {
+    switch (hold.kind()) {
+      case UNKNOWN -> attempts.repeatLost(node);
+      case RESET -> attempts.acknowledgeReset(node);
+      case GATE -> gates.askAgain(node);
+      case GROUP -> {
+        step.late = false;
+        step.enter();
+      }
+      case MAX_DURATION -> {
+        run.memory.durationFrom = Optional.of(run.now);
+        run.memory.idle = Duration.ZERO;
+        run.memory.idleSince = Optional.empty();
+        step.enter();
+      }
+      case FREEZE -> attempts.goOn(node);
+      case UNDO_ASKED -> unwinder.ordered(node);
+      case DEBT -> unwinder.retry(node);
+      case STEP -> {
+        if (hold.code() == RunbookError.EVIDENCE_LOST && run.tree.changes(node)) {
+          // It has acted; only what it was answered is still to be stored.
+          attempts.sealAgain(node);
+        } else {
+          fresh(node, step);
+        }
+      }
+    }
+  }
+
+  private void fresh(Node node, StepMemory step) {
+    step.newGroup();
+    step.holdsSince = Optional.empty();
+    step.backToStart();
+    if (step.gaveUp) {
+      step.gaveUp = false;
+      attempts.changeToRepeat(node).ifPresent(change -> anew(step, change));
+    }
+    if (node.step instanceof Step.Assert assertion) {
+      latestOf(node, StepBindings.read(assertion.condition()))
+          .ifPresent(
+              read -> {
+                fresh(read, run.step(read));
+                step.reread = Optional.of(read.path);
+              });
+    }
+  }
+
+  /**
+   * What its target accepted and then failed to do is begun once more, once approvers agree again.
+   */
+  private void anew(StepMemory step, Node change) {
+    change
+        .gatekeeper()
+        .map(run::gate)
+        .filter(gate -> gate.state == GateMemory.State.PASSED)
+        .ifPresent(
+            gate -> {
+              gate.state = GateMemory.State.CLOSED;
+              gate.voidApprovals(Text.of("run.accepted", change.path));
+            });
+    StepMemory begun = run.step(change);
+    begun.hint = Optional.empty();
+    fresh(change, begun);
+    step.reread = Optional.of(change.path);
+  }
+
+  private Optional<Node> latestOf(Node node, SortedSet<Reference> used) {
+    return used.stream()
+        .flatMap(reference -> run.scope.meant(node, reference).stream())
+        .filter(n -> n.step instanceof Step.Action)
+        .filter(n -> run.step(n).over())
+        .max(Comparator.comparingInt(Node::order));
+  }
+}

@@ -1,0 +1,310 @@
+package dev.tasuki.workflows.interpreter.locks;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.lock.LockRequest;
+import dev.tasuki.protocol.lock.LockUpdate;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.signed.TakeRecord;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Receivers;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ServiceCall;
+import dev.tasuki.workflows.interpreter.context.ValueText;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.LockMemory;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The locks of a run: taken one after the other, in sorted order, when its first change inside is
+ * at hand; given back when the step that names them is over, or the run is.
+ */
+public final class Locks {
+  /** In the place of a target's name, which has no such sign. */
+  private static final String EVERYWHERE = "*/";
+
+  private static final Duration LONGEST = Duration.ofMinutes(30);
+
+  private final Run run;
+  private final Takeovers takeovers;
+
+  public Locks(Run run, Gatekeeper gates) {
+    this.run = run;
+    this.takeovers = new Takeovers(run, gates, this);
+    Receivers on = run.receivers;
+    // The answer only says that the request has arrived; the lock speaks by an event of its own.
+    on.callAbout(
+        Purpose.LOCK, Object.class, (_, _) -> {}, (call, why) -> failed(call.subject(), why));
+    on.timerAbout(Purpose.LOCK_LATE, timer -> late(timer.subject()));
+  }
+
+  /** Whether the run has every lock that covers the step; otherwise the next one is asked for. */
+  public boolean ready(Node node) {
+    if (run.start.body().mode() != Mode.EXECUTE) {
+      return true;
+    }
+    try {
+      for (var wanted : wanted(node).entrySet()) {
+        LockMemory lock = run.memory.locks.get(wanted.getKey());
+        if (lock == null || lock.lost) {
+          ask(wanted.getKey(), wanted.getValue());
+          return false;
+        }
+        share(lock, wanted.getValue());
+        if (!lock.held) {
+          return false;
+        }
+      }
+      return true;
+    } catch (RunbookException e) {
+      run.ends.hold(node, Hold.Kind.STEP, e.error(), e.text(), false);
+      return false;
+    }
+  }
+
+  /** The step before this one, or another item of its loop, may have asked for the same lock. */
+  private void share(LockMemory lock, String path) {
+    if (run.memory.follows(RuleChange.SHARED_LOCK_IS_KEPT)
+        && lock.users().noneMatch(path::equals)) {
+      lock.usedBy(Stream.concat(lock.users(), Stream.of(path)).toList());
+    }
+  }
+
+  /** Key → path of the outermost step that names it. */
+  private SortedMap<String, String> wanted(Node node) {
+    SortedMap<String, String> keys = new TreeMap<>();
+    for (Node cover : node.outwards().reversed()) {
+      for (Template name : cover.step.cover().locks()) {
+        keys.putIfAbsent(run.target(cover).name() + "/" + run.text(cover, name), cover.path);
+      }
+      for (Template name : cover.step.cover().everywhere()) {
+        keys.putIfAbsent(EVERYWHERE + run.text(cover, name), cover.path);
+      }
+    }
+    return keys;
+  }
+
+  private void ask(String key, String owner) {
+    LockMemory lock = new LockMemory();
+    lock.owner = owner;
+    lock.since = run.now;
+    Instant next = run.memory.lastAsked.plusMillis(1);
+    lock.asked = run.now.isBefore(next) ? next : run.now;
+    run.memory.lastAsked = lock.asked;
+    run.memory.locks.put(key, lock);
+    run.call(
+        owner,
+        ServiceCall.LOCK,
+        key,
+        new LockRequest(
+            key,
+            run.reference,
+            false,
+            lock.asked,
+            settle(),
+            run.lineage.under(),
+            run.start.body().occasion().flatMap(Occasion::restrictedTo).isPresent()),
+        "asks for the lock " + key);
+    run.timer(owner, Purpose.LOCK_LATE, key, LONGEST, "the lock " + key + " is waited for");
+  }
+
+  /** What a change of this run, or of one that it runs, may still do once the run is gone. */
+  private Duration settle() {
+    return run.runbook.actions().values().stream()
+        .filter(facts -> facts.risk().changes())
+        .map(ActionFacts::settle)
+        .max(Comparator.naturalOrder())
+        .orElse(Duration.ZERO);
+  }
+
+  /** Whether a step has to wait for a lock; then it is parked, and the next one is asked for. */
+  public boolean missing(Node node) {
+    if (ready(node)) {
+      return false;
+    }
+    StepMemory step = run.step(node);
+    // It is held if the lock has no name.
+    if (step.hold.isEmpty()) {
+      step.waitForLock(waiting());
+    }
+    return true;
+  }
+
+  private Text waiting() {
+    List<Text> missing =
+        run.memory.locks.entrySet().stream()
+            .filter(e -> !e.getValue().held)
+            .map(e -> withPlace(e.getKey(), e.getValue()))
+            .toList();
+    return Text.of("run.lock", Text.join(", ", missing));
+  }
+
+  private static Text withPlace(String key, LockMemory lock) {
+    Text holder = lock.holder.map(Text::literal).orElse(Text.of("nobody-yet"));
+    return lock.place == 0
+        ? Text.literal(key)
+        : Text.of("number-queue-when", key, lock.place, holder);
+  }
+
+  /** What a lock says. */
+  public void told(LockUpdate news) {
+    if (!news.firstRunId().equals(run.reference.firstRunId())) {
+      // It was meant for an earlier run of this id; the lock finds out that it is gone.
+      return;
+    }
+    LockMemory lock = run.memory.locks.get(news.key());
+    if (lock == null) {
+      if (news.word() == LockUpdate.Word.GRANTED) {
+        run.orders.add(new RunOrder.ReleaseLock(news.key(), news.asked()));
+      }
+      return;
+    }
+    if (lock.held || lock.lost || !lock.asked.equals(news.asked())) {
+      return;
+    }
+    lock.holder = news.holder();
+    switch (news.word()) {
+      case GRANTED -> {
+        lock.held = true;
+        lock.since = run.now;
+        lock.place = 0;
+        dropTimer(news.key());
+      }
+      case QUEUED -> {
+        lock.place = news.place();
+        run.tree.body().stream()
+            .map(run::step)
+            .filter(step -> step.phase() instanceof StepPhase.Locking)
+            .forEach(step -> step.say(waiting()));
+      }
+      case FULL -> late(news.key(), Text.of("as-many-runs", news.key()));
+    }
+  }
+
+  /**
+   * The run was set back: whether it still has its locks, they know. They are not given back, since
+   * what it had sent may still come through.
+   */
+  public void lost() {
+    for (LockMemory lock : run.memory.locks.values()) {
+      if (lock.held) {
+        lock.held = false;
+        lock.lost = true;
+        lock.holder = Optional.empty();
+      }
+    }
+  }
+
+  private void dropTimer(String key) {
+    run.dropTimers(Purpose.LOCK_LATE, timer -> timer.subject().equals(key));
+  }
+
+  /** It was not to be had: whoever waits for this one is held, and retry asks again. */
+  private void late(String key, Text why) {
+    forget(key);
+    for (Node node : run.tree.body()) {
+      if (run.step(node).phase() instanceof StepPhase.Locking && wants(node, key)) {
+        boolean unknown = run.step(node).unknown;
+        Hold.Kind kind = unknown ? Hold.Kind.UNKNOWN : Hold.Kind.STEP;
+        run.ends.hold(node, kind, RunbookError.LOCK_BUSY, why, unknown);
+      }
+    }
+  }
+
+  private boolean wants(Node node, String key) {
+    try {
+      return wanted(node).containsKey(key);
+    } catch (RunbookException e) {
+      // Its lock has lost its name meanwhile; it is told so when it asks again.
+      return true;
+    }
+  }
+
+  private void late(String key) {
+    late(key, Text.of("run.lock.long", key, ValueText.of(LONGEST)));
+  }
+
+  /** The request itself did not come through. */
+  private void failed(String key, CallFailure failure) {
+    late(key, Text.of("lock-could-not", key, failure.message()));
+  }
+
+  void forget(String key) {
+    dropTimer(key);
+    Optional.ofNullable(run.memory.locks.remove(key))
+        .ifPresent(lock -> run.orders.add(new RunOrder.ReleaseLock(key, lock.asked)));
+  }
+
+  /** Gives back each lock of which all steps that rely on it are over. */
+  public void sweep() {
+    for (var lock : new TreeMap<>(run.memory.locks).entrySet()) {
+      List<String> left =
+          lock.getValue().users().filter(path -> !run.step(run.tree.node(path)).over()).toList();
+      if (left.isEmpty()) {
+        forget(lock.getKey());
+      } else {
+        lock.getValue().usedBy(left);
+      }
+    }
+  }
+
+  /** As {@link #ready}, for what is taken back after its lock was given back. */
+  public boolean readyToUndo(Node node) {
+    try {
+      return wanted(node).keySet().stream()
+              .allMatch(
+                  key ->
+                      Optional.ofNullable(run.memory.locks.get(key)).map(l -> l.held).orElse(false))
+          || ready(node);
+    } catch (RunbookException e) {
+      run.note(Text.of("lock-no-name", node.path, e.text()));
+      return true;
+    }
+  }
+
+  /** The step no longer wants those that it waits for, unless another one does. */
+  public void giveUp() {
+    boolean others =
+        run.tree.body().stream()
+                .filter(n -> run.step(n).phase() instanceof StepPhase.Locking)
+                .count()
+            > 1;
+    if (!others) {
+      List.copyOf(run.memory.locks.entrySet()).stream()
+          .filter(e -> !e.getValue().held)
+          .forEach(e -> forget(e.getKey()));
+    }
+  }
+
+  public void freeAll() {
+    List.copyOf(run.memory.locks.keySet()).forEach(this::forget);
+  }
+
+  public void check(TakeRecord take) {
+    takeovers.check(take);
+  }
+
+  public void taken(TakeRecord take) {
+    if (run.clicks.told(take.clickId(), take.person()).isEmpty()) {
+      takeovers.carryOut(take);
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package dev.tasuki.workflows.interpreter.locks;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.signed.TakeRecord;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.state.FormMemory;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.LockMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A lock is taken from a run that waits for responders, by one of them. The run itself judges
+ * whether it waits, so that nothing of it can be under way when another run has the lock.
+ */
+final class Takeovers {
+  private final Run run;
+  private final Gatekeeper gates;
+  private final Locks locks;
+
+  Takeovers(Run run, Gatekeeper gates, Locks locks) {
+    this.run = run;
+    this.gates = gates;
+    this.locks = locks;
+  }
+
+  /** Changes nothing. */
+  void check(TakeRecord take) {
+    run.clicks.checkRun(take.workflowId(), take.firstRunId());
+    if (run.clicks.told(take.clickId(), take.person()).isPresent()) {
+      return;
+    }
+    if (take.reason().isBlank()) {
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("reason.lock"));
+    }
+    LockMemory lock = run.memory.locks.get(take.key());
+    if (lock == null || !lock.held || run.memory.outcome.isPresent()) {
+      throw kept(Text.of("run-does-not", Run.cut(take.key(), 200)));
+    }
+    if (lock.holder.isPresent()) {
+      throw kept(Text.of("run-lock-with", lock.holder.get()));
+    }
+    List<Node> users = users(lock);
+    Optional<String> busy =
+        run.memory.pending.values().stream()
+            .filter(pending -> pending.purpose().works())
+            .flatMap(pending -> run.tree.find(pending.path()).stream())
+            .filter(node -> node.aside() || users.stream().anyMatch(node::inside))
+            .map(run::label)
+            .findFirst();
+    if (busy.isPresent()) {
+      throw kept(Text.of("run-at-work", busy.get()));
+    }
+    if (users.stream().noneMatch(this::waitsForPeople)) {
+      throw kept(Text.of("run-waits-no"));
+    }
+  }
+
+  private List<Node> users(LockMemory lock) {
+    return lock.users().map(run.tree::node).toList();
+  }
+
+  private static RunbookException kept(Text why) {
+    return new RunbookException(RunbookError.LOCK_KEPT, why);
+  }
+
+  private boolean waitsForPeople(Node owner) {
+    boolean asks =
+        run.tree.body().stream()
+            .filter(node -> node.inside(owner) || owner.inside(node))
+            .map(node -> node.path)
+            .anyMatch(
+                path ->
+                    Optional.ofNullable(run.memory.gates.get(path))
+                            .filter(gate -> gate.state == GateMemory.State.OPEN)
+                            .isPresent()
+                        || Optional.ofNullable(run.memory.forms.get(path))
+                            .filter(form -> form.state == FormMemory.State.OPEN)
+                            .isPresent());
+    return asks
+        || run.memory.steps.entrySet().stream()
+            .filter(step -> step.getValue().hold.isPresent())
+            .flatMap(step -> run.tree.find(step.getKey()).stream())
+            .anyMatch(node -> node.aside() || node.inside(owner));
+  }
+
+  /** What was asked, or approved, under the lock counts no more. */
+  void carryOut(TakeRecord take) {
+    Text by =
+        Text.of("lock-taken-by", take.key(), take.person().name(), Run.cut(take.reason(), 200));
+    List<Node> users = users(Optional.ofNullable(run.memory.locks.get(take.key())).orElseThrow());
+    locks.forget(take.key());
+    for (String path : List.copyOf(run.memory.gates.keySet())) {
+      Node node = run.tree.node(path);
+      if (users.stream().anyMatch(user -> node.inside(user) || user.inside(node))) {
+        close(node, by);
+      }
+    }
+    run.note(by);
+    run.clicks.count(take.clickId(), take.person(), Text.of("answer.lock"));
+  }
+
+  private void close(Node node, Text why) {
+    GateMemory gate = run.gate(node);
+    switch (gate.state) {
+      case OPEN, PREPARING -> {
+        gates.close(node);
+        gate.waiters.stream()
+            .map(run.tree::node)
+            .map(run::step)
+            .filter(step -> step.phase() instanceof StepPhase.AtGate)
+            .forEach(Takeovers::again);
+        gate.voidApprovals(why);
+      }
+      case PASSED -> {
+        gate.state = GateMemory.State.CLOSED;
+        gate.voidApprovals(why);
+      }
+      case DENIED, CLOSED -> {}
+    }
+  }
+
+  /** By its way in, where the lock is asked for. */
+  private static void again(StepMemory step) {
+    step.say(Text.EMPTY);
+    if (step.attempts == 0) {
+      step.backToStart();
+    } else {
+      step.enter();
+    }
+  }
+}

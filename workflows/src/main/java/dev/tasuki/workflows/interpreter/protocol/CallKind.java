@@ -1,0 +1,39 @@
+package dev.tasuki.workflows.interpreter.protocol;
+
+import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.protocol.activity.Canceller;
+import dev.tasuki.protocol.activity.EvidenceReference;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.ReviewAsked;
+import dev.tasuki.protocol.lock.LockAnswer;
+import dev.tasuki.protocol.notice.Paged;
+import dev.tasuki.protocol.pause.SwitchWaits;
+import dev.tasuki.record.Target;
+
+/** Kinds of calls: what may be repeated by Temporal, and what answers them. */
+public enum CallKind {
+  READ(ActionAnswer.class),
+  CHANGE(ActionAnswer.class),
+  LOOK(Look.class),
+  PROBE(ProbeAnswer.class),
+  POLICY(GatePolicy.class),
+  PLACE(Target.class),
+  LOCK(LockAnswer.class),
+  EVIDENCE(EvidenceReference.class),
+  PAGE(Paged.class),
+  REVIEW(ReviewAsked.class),
+  CANCELLER(Canceller.class),
+  SWITCHES(SwitchWaits.class);
+
+  private final Class<?> answer;
+
+  CallKind(Class<?> answer) {
+    this.answer = answer;
+  }
+
+  public Class<?> answer() {
+    return answer;
+  }
+}

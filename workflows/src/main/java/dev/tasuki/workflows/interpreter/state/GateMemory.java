@@ -1,0 +1,230 @@
+package dev.tasuki.workflows.interpreter.state;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.protocol.approval.ApprovalRequest;
+import dev.tasuki.protocol.approval.DigestTree;
+import dev.tasuki.protocol.approval.GatePolicy;
+import dev.tasuki.protocol.approval.GateProof;
+import dev.tasuki.protocol.approval.GateStep;
+import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunView.PlannedStep;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** What the run remembers of one gate. */
+@JsonInclude(JsonInclude.Include.NON_DEFAULT)
+@JsonFields
+public final class GateMemory {
+  public static final Text RESET = Text.of("run-set-back");
+
+  public enum State {
+    /** Previews and policy are awaited. */
+    @JsonProperty("preparing")
+    PREPARING,
+    @JsonProperty("open")
+    OPEN,
+    @JsonProperty("passed")
+    PASSED,
+    @JsonProperty("denied")
+    DENIED,
+    @JsonProperty("closed")
+    CLOSED
+  }
+
+  public State state = State.CLOSED;
+  public int revision;
+  public String digest = "";
+  public Optional<ApprovalRequest> question = Optional.empty();
+  public String ask = "";
+  public String risk = "";
+  public Optional<GatePolicy> policy = Optional.empty();
+
+  /** Steps whose previews are still awaited. */
+  public List<String> awaited = new ArrayList<>();
+
+  /** Path → what is asked about it, in the order of the steps. */
+  public List<Part> parts = new ArrayList<>();
+
+  /** What was asked about before, while the next approval request waits for the run's premise. */
+  public List<Part> before = new ArrayList<>();
+
+  /** What would take those back, or comes finally; known once the approval request is open. */
+  public List<Aside> asides = new ArrayList<>();
+
+  /** Revision → lines of what was asked, to tell users what changed since. */
+  public SortedMap<Integer, List<String>> asked = new TreeMap<>();
+
+  /** Revision → its digest. */
+  public SortedMap<Integer, String> digests = new TreeMap<>();
+
+  /** Revision → how it was passed; kept, since what ran under it may still be taken back. */
+  public SortedMap<Integer, Passage> passages = new TreeMap<>();
+
+  /** What the open approval request covers, as its digest has it. */
+  public List<Covered> covered = new ArrayList<>();
+
+  /** Revision → the tree over what it covered, made when it is asked for. */
+  private transient SortedMap<Integer, DigestTree> trees = new TreeMap<>();
+
+  /**
+   * One step that an approval request covers.
+   *
+   * @param leaf see {@link GateStep#leaf}
+   * @param deferred what was not known of its input: name → as it is digested
+   */
+  public record Covered(
+      boolean aside, String path, String leaf, SortedMap<String, String> deferred) {}
+
+  /**
+   * An answered approval request.
+   *
+   * @param decisions those that approved
+   */
+  public record Passage(
+      ApprovalRequest question, List<Covered> covered, List<Signed<DecisionRecord>> decisions) {}
+
+  /** The steps that wait for the answer. */
+  public List<String> waiters = new ArrayList<>();
+
+  /** Its approvals were given before the run was reset, and count no more. */
+  public boolean resetSince;
+
+  /** What else happened since, so that approvals from before count no more. */
+  private Optional<String> voided = Optional.empty();
+
+  @Beside private Text voidedText = Text.EMPTY;
+
+  private List<String> differences = List.of();
+  @Beside private List<Text> differenceTexts = List.of();
+  public List<Signed<DecisionRecord>> decisions = new ArrayList<>();
+  public Optional<Instant> opened = Optional.empty();
+  public Optional<Instant> expires = Optional.empty();
+  public Optional<Instant> passed = Optional.empty();
+  public Optional<String> timer = Optional.empty();
+  public int reminders;
+
+  /** Its time was up once; the groups behind the approvers were paged. */
+  public boolean escalated;
+
+  /**
+   * One step under the gate.
+   *
+   * @param deferred inputs that depend on a step inside: name → expression, as it is digested
+   */
+  public record Part(
+      String path,
+      PlannedStep shown,
+      SortedMap<String, Object> input,
+      SortedMap<String, String> deferred,
+      SortedMap<String, Object> facts,
+      boolean looked) {}
+
+  /**
+   * One step that stands aside of the steps under the gate.
+   *
+   * @param path with {@code *} for the index of a loop whose items are not known
+   * @param role {@code undo} or {@code finally}
+   * @param at path of a step that is there now and works on the same place
+   * @param input what can become nothing else till it runs
+   * @param deferred the rest: name → as it is written
+   */
+  public record Aside(
+      String path,
+      String role,
+      String action,
+      String at,
+      SortedMap<String, Object> input,
+      SortedMap<String, String> deferred) {}
+
+  /** The approval request of this revision was answered by enough of the right approvers. */
+  public void pass() {
+    passages.put(
+        revision,
+        new Passage(question.orElseThrow(), List.copyOf(covered), List.copyOf(decisions)));
+  }
+
+  public static DigestTree tree(List<Covered> covered) {
+    return new DigestTree(covered.stream().map(Covered::leaf).toList());
+  }
+
+  /** What a step that runs under this gate shows its handler. */
+  public Optional<GateProof> proof(int passed, String step, boolean aside) {
+    return Optional.ofNullable(passages.get(passed))
+        .map(passage -> proof(passed, passage, step, aside));
+  }
+
+  /** What was not shown has no way, and is refused by the handler. */
+  private GateProof proof(int passed, Passage passage, String step, boolean aside) {
+    for (String path : GateStep.askedAs(step)) {
+      for (int i = 0; i < passage.covered().size(); i++) {
+        Covered one = passage.covered().get(i);
+        if (one.aside() == aside && one.path().equals(path)) {
+          DigestTree tree = trees.computeIfAbsent(passed, _ -> tree(passage.covered()));
+          return new GateProof(
+              passage.question(), aside, tree.way(i), one.deferred(), passage.decisions());
+        }
+      }
+    }
+    return new GateProof(
+        passage.question(), aside, List.of(), new TreeMap<>(), passage.decisions());
+  }
+
+  public Optional<Part> part(String path) {
+    return parts.stream().filter(p -> p.path().equals(path)).findFirst();
+  }
+
+  /** Who has approved the open approval request so far. */
+  public List<Person> approved() {
+    return decisions.stream()
+        .map(Signed::body)
+        .filter(decision -> decision.verdict() == Verdict.APPROVE)
+        .map(DecisionRecord::person)
+        .toList();
+  }
+
+  /** The approvals that the open approval request still needs. */
+  public List<List<String>> missing() {
+    return Quorum.missing(policy.orElseThrow(), approved());
+  }
+
+  public boolean asking() {
+    return state == State.PREPARING || state == State.OPEN;
+  }
+
+  /** Why a gate that had been passed is asked anew. */
+  public List<Text> whyAskedAnew() {
+    return resetSince
+        ? List.of(RESET)
+        : voided.map(why -> Text.beside(why, voidedText)).stream().toList();
+  }
+
+  /** Approvals from before count no more. */
+  public void voidApprovals(Text why) {
+    voided = Optional.of(why.english());
+    voidedText = why;
+  }
+
+  /** What has changed since it was last asked. */
+  public List<Text> differences() {
+    return Text.beside(differences, differenceTexts);
+  }
+
+  public void askAnew(List<Text> changed) {
+    differences = Text.inEnglish(changed);
+    differenceTexts = changed;
+    resetSince = false;
+    voided = Optional.empty();
+    voidedText = Text.EMPTY;
+  }
+}

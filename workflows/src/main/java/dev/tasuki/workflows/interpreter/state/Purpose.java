@@ -1,0 +1,78 @@
+package dev.tasuki.workflows.interpreter.state;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+/** What a pending call or timer is for, and so who goes on when it comes back. */
+public enum Purpose {
+  @JsonProperty("attempt")
+  ATTEMPT(Meanwhile.WORKS),
+  @JsonProperty("look")
+  LOOK(Meanwhile.WORKS),
+  @JsonProperty("probe")
+  PROBE(Meanwhile.WORKS),
+  @JsonProperty("gate-look")
+  GATE_LOOK(Meanwhile.WORKS),
+  @JsonProperty("gate-policy")
+  GATE_POLICY(Meanwhile.WORKS),
+  @JsonProperty("backoff")
+  BACKOFF(Meanwhile.WORKS),
+  @JsonProperty("between-tries")
+  BETWEEN_TRIES(Meanwhile.WORKS),
+  @JsonProperty("settle")
+  SETTLE(Meanwhile.WORKS),
+  @JsonProperty("own-probe")
+  OWN_PROBE(Meanwhile.WORKS),
+  @JsonProperty("evidence")
+  EVIDENCE(Meanwhile.WORKS),
+  @JsonProperty("place")
+  PLACE(Meanwhile.WORKS),
+  @JsonProperty("gate-place")
+  GATE_PLACE(Meanwhile.WORKS),
+  @JsonProperty("lock")
+  LOCK(Meanwhile.WORKS),
+  @JsonProperty("lock-late")
+  LOCK_LATE(Meanwhile.WAITS),
+  @JsonProperty("child")
+  CHILD(Meanwhile.WORKS),
+  @JsonProperty("freeze-ends")
+  FREEZE_ENDS(Meanwhile.WAITS),
+  @JsonProperty("switches")
+  SWITCHES(Meanwhile.WAITS),
+  @JsonProperty("wait")
+  WAIT(Meanwhile.WAITS),
+  @JsonProperty("gate-expires")
+  GATE_EXPIRES(Meanwhile.WAITS),
+  @JsonProperty("gate-reminder")
+  GATE_REMINDER(Meanwhile.WAITS),
+  @JsonProperty("page")
+  PAGE(Meanwhile.WAITS),
+  @JsonProperty("review")
+  REVIEW(Meanwhile.WAITS),
+  @JsonProperty("canceller")
+  CANCELLER(Meanwhile.WAITS),
+  @JsonProperty("form-expires")
+  FORM_EXPIRES(Meanwhile.WAITS),
+  @JsonProperty("group-late")
+  GROUP_LATE(Meanwhile.WAITS);
+
+  private enum Meanwhile {
+    WORKS,
+    WAITS
+  }
+
+  private final Meanwhile meanwhile;
+
+  Purpose(Meanwhile meanwhile) {
+    this.meanwhile = meanwhile;
+  }
+
+  /** Whether the run does not end before it. */
+  public boolean outlives() {
+    return this == PAGE || this == REVIEW || this == CANCELLER;
+  }
+
+  /** Whether the run works meanwhile; otherwise it waits for a time, or for users. */
+  public boolean works() {
+    return meanwhile == Meanwhile.WORKS;
+  }
+}

@@ -1,0 +1,65 @@
+package dev.tasuki.workflows.interpreter.state;
+
+import java.util.Arrays;
+
+/**
+ * Every change of the interpreter's rules, with the number of the first rules that have it. A run
+ * keeps the number that it began with, and code asks {@link RunMemory#follows}. Only the numbers
+ * are stored.
+ */
+public enum RuleChange {
+  PREMISE_IS_READ(2),
+  RESOLVED_ALERT_IS_HEARD(2),
+  /** A change that the target refused is neither undone nor listed as left behind. */
+  REFUSED_CHANGE_HAS_NOT_BEGUN(2),
+  /** Before, whoever had answered any form was excluded from a decision left as a signal. */
+  LATE_DECISIONS_HAVE_THE_SAME_EXCLUSIONS(2),
+  /** Before, it counted against the gate that covers the step. */
+  FAILED_PREVIEW_BELONGS_TO_ITS_STEP(2),
+  INPUTS_CHANGE_AT_A_HELD_GATE(2),
+  /** A retry with changed inputs says which later steps keep the old value. */
+  RETRY_NAMES_UNCHANGED_STEPS(2),
+  /** A read that the run can go on without gets the time of one attempt. */
+  OPTIONAL_READS_GIVE_UP_EARLY(3),
+  /** A chosen runbook that was not checked with the run no longer holds it. */
+  UNCHECKED_RUNBOOK_IS_PROPOSED(3),
+  /** A history of 20 MiB is full, however few its events. */
+  LARGE_HISTORY_IS_FULL(3),
+  /** Where its repeat is refused: also in an undo, and whatever {@code on-failure} says. */
+  LOST_ATTEMPT_IS_ALWAYS_ASKED_ABOUT(4),
+  /** Also, an absent one in a message does not fail the step. */
+  OPTIONALS_COUNT_AS_VALUES(4),
+  /** A lock that several steps name is kept until the last of them that has begun is over. */
+  SHARED_LOCK_IS_KEPT(5),
+  QUICK_READS_SHARE_AN_ACTIVITY(6),
+  /** A new approval request, form or hold, and the end, skip the pause between announcements. */
+  REQUESTS_ARE_ANNOUNCED_AT_ONCE(6),
+  /** A last note says that others were left out. */
+  SAYS_NOTES_ARE_CUT(7),
+  /** An automatic diagnosis ends where another run would be held. */
+  AUTOMATIC_DIAGNOSES_END(7),
+  /** The id of a child run is shortened to what Temporal can store. */
+  CHILD_IDS_FIT(7);
+
+  /** The rules of the first release, which have none of these changes. */
+  public static final int FIRST = 1;
+
+  /** The rules of a run that begins on this build. */
+  public static final int LATEST =
+      Arrays.stream(values()).mapToInt(RuleChange::since).max().orElseThrow();
+
+  private final int since;
+
+  RuleChange(int since) {
+    this.since = since;
+  }
+
+  /** The number of the rules that a run began with. */
+  public static int rulesOf(RunMemory memory) {
+    return memory.semantics;
+  }
+
+  int since() {
+    return since;
+  }
+}

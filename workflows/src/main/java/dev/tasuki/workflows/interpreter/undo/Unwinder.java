@@ -1,0 +1,288 @@
+package dev.tasuki.workflows.interpreter.undo;
+
+import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.Walk;
+import dev.tasuki.workflows.interpreter.locks.Locks;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Takes back what was done, last first; what cannot be taken back becomes a failed rollback. */
+public final class Unwinder {
+  private final Run run;
+  private final Locks locks;
+  private final Walk walk;
+
+  public Unwinder(Run run, Locks locks, Walk walk) {
+    this.run = run;
+    this.locks = locks;
+    this.walk = walk;
+  }
+
+  /**
+   * Whether everything is off the stack.
+   *
+   * @param undo whether changes are taken back; what comes {@code finally} runs in any case
+   */
+  public boolean advance(boolean undo) {
+    List<RunMemory.Undoable> stack = run.memory.stack;
+    for (int i = stack.size() - 1; i >= 0; i--) {
+      RunMemory.Undoable entry = stack.get(i);
+      boolean wanted = undo || entry.kind == RunMemory.Undoable.Kind.FINALLY;
+      if (wanted && !entry.settled && !unwind(entry)) {
+        return false;
+      }
+    }
+    boolean clear = true;
+    for (RunMemory.Undoable entry : stack) {
+      if (entry.state == UndoState.DEBT) {
+        clear = false;
+        holdFailedRollback(entry);
+      }
+    }
+    return clear;
+  }
+
+  /** Whether the entry is dealt with. */
+  private boolean unwind(RunMemory.Undoable undo) {
+    Node node = run.tree.node(undo.path);
+    if (undo.kind == RunMemory.Undoable.Kind.CHILD) {
+      undo.state = run.step(node).left.isEmpty() ? UndoState.NONE : UndoState.DEBT;
+      undo.settled = true;
+      return true;
+    }
+    List<Node> steps = steps(undo);
+    boolean change = undo.kind == RunMemory.Undoable.Kind.UNDO;
+    if (steps.isEmpty() || (change && !run.step(node).mayHaveChanged())) {
+      undo.settled = true;
+      if (undo.state == UndoState.REGISTERED) {
+        undo.state = UndoState.NONE;
+      }
+      return true;
+    }
+    if (run.paused() || (change && asks(steps.getFirst())) || !locks.readyToUndo(node)) {
+      return false;
+    }
+    undo.state = UndoState.RUNNING;
+    if (change && !run.step(node).happened()) {
+      run.step(node).goBack();
+    }
+    while (undo.cursor < steps.size()) {
+      Node step = steps.get(undo.cursor);
+      if (!walk.advance(step)) {
+        return false;
+      }
+      if (failed(step)) {
+        undo.state = UndoState.DEBT;
+        undo.settled = true;
+        return true;
+      }
+      undo.cursor++;
+    }
+    if (change && !run.step(node).earlier.isEmpty()) {
+      // Each inputs that it ran with are taken back by themselves.
+      run.step(node).goBack();
+      steps.forEach(this::reset);
+      undo.cursor = 0;
+      return unwind(undo);
+    }
+    undo.state = UndoState.UNDONE;
+    undo.settled = true;
+    return true;
+  }
+
+  /** What may do harm itself is taken back by the order of a person; until then it is held. */
+  private boolean asks(Node undo) {
+    StepMemory step = run.step(undo);
+    boolean asked =
+        undo.role == Node.Role.INVERSE
+            && !run.dryRun.on()
+            && !step.ordered
+            && (run.facts(undo.origin.orElseThrow()).inverse() instanceof Inverse.ByAction by
+                && (by.asked() || run.facts(undo).risk().atLeast(Risk.DANGEROUS)));
+    if (asked && step.hold.isEmpty()) {
+      run.ends.hold(
+          undo,
+          Hold.Kind.UNDO_ASKED,
+          RunbookError.UNDO_ASKED,
+          Text.of("take-back-may", run.label(undo.origin.orElseThrow()), run.label(undo)),
+          false);
+    }
+    return asked;
+  }
+
+  /** A person has ordered an undo that is asked for. */
+  public void ordered(Node undo) {
+    StepMemory step = run.step(undo);
+    step.ordered = true;
+    step.backToStart();
+  }
+
+  private boolean failed(Node node) {
+    boolean mayFail = node.step.head().onFailure() == OnFailure.CONTINUE;
+    StepState state = run.step(node).state();
+    return !run.dryRun.on() && !mayFail && state != StepState.DONE && state != StepState.SKIPPED;
+  }
+
+  /** The steps of an entry, in order. */
+  private List<Node> steps(RunMemory.Undoable entry) {
+    Node node = run.tree.node(entry.path);
+    return entry.kind == RunMemory.Undoable.Kind.FINALLY ? node.lastly : node.undo;
+  }
+
+  /** Paths of what could be taken back and was not. */
+  public List<String> left() {
+    return run.memory.stack.stream()
+        .filter(
+            entry ->
+                entry.kind != RunMemory.Undoable.Kind.UNDO
+                    || run.step(run.tree.node(entry.path)).mayHaveChanged())
+        .filter(entry -> entry.state == UndoState.REGISTERED || entry.state == UndoState.DEBT)
+        .filter(
+            entry ->
+                entry.kind != RunMemory.Undoable.Kind.CHILD
+                    || !run.step(run.tree.node(entry.path)).left.isEmpty())
+        .map(entry -> entry.path)
+        .toList();
+  }
+
+  private void holdFailedRollback(RunMemory.Undoable undo) {
+    Node node = failing(undo);
+    StepMemory step = run.step(node);
+    if (step.over()) {
+      if (undo.kind == RunMemory.Undoable.Kind.CHILD) {
+        String left = String.join(", ", step.left);
+        run.ends.hold(
+            node,
+            Hold.Kind.DEBT,
+            RunbookError.CHILD_FAILED,
+            Text.of("run-over-cannot", node.path, left),
+            false);
+        return;
+      }
+      Text why =
+          undo.kind == RunMemory.Undoable.Kind.FINALLY
+              ? Text.of("what-comes-finally", run.label(run.tree.node(undo.path)), step.detail())
+              : Text.of("run.undo-failed", undo.path, step.detail());
+      run.ends.hold(
+          node, Hold.Kind.DEBT, step.code.orElse(RunbookError.OUTCOME_UNKNOWN), why, false);
+    }
+  }
+
+  private Node failing(RunMemory.Undoable undo) {
+    return undo.kind == RunMemory.Undoable.Kind.CHILD
+        ? run.tree.node(undo.path)
+        : steps(undo).get(undo.cursor);
+  }
+
+  /** A failed rollback is tried once more. */
+  public void retry(Node node) {
+    for (RunMemory.Undoable undo : run.memory.stack) {
+      if (undo.state == UndoState.DEBT && failing(undo) == node) {
+        undo.state = UndoState.RUNNING;
+        undo.settled = false;
+        reset(node);
+      }
+    }
+  }
+
+  /** A person has done by hand what a failed step was to do. */
+  public void doneByHand(Node node) {
+    for (RunMemory.Undoable undo : run.memory.stack) {
+      if (undo.state == UndoState.DEBT && failing(undo) == node) {
+        boolean child = undo.kind == RunMemory.Undoable.Kind.CHILD;
+        undo.state = child ? UndoState.UNDONE : UndoState.RUNNING;
+        undo.settled = child;
+      }
+    }
+  }
+
+  private void reset(Node node) {
+    StepMemory step = run.step(node);
+    step.backToStart();
+    step.code = Optional.empty();
+    step.hold = Optional.empty();
+    step.cursor = 0;
+    step.badItems = 0;
+    step.newGroup();
+    step.late = false;
+    node.children.forEach(this::reset);
+  }
+
+  /** Brings an undo that is under way to rest, since a person chose to leave things as they are. */
+  public boolean quiet() {
+    for (RunMemory.Undoable undo : run.memory.stack) {
+      if (undo.state == UndoState.RUNNING) {
+        if (!walk.quiet(failing(undo))) {
+          return false;
+        }
+        undo.state = UndoState.DEBT;
+        undo.settled = true;
+      }
+    }
+    return true;
+  }
+
+  /** Pushed when a step is entered; a diagnosis has nothing to tidy up. */
+  public void pushFinally(Node node) {
+    if (!node.lastly.isEmpty() && run.start.body().mode() != Mode.DIAGNOSE) {
+      run.memory.push(RunMemory.Undoable.Kind.FINALLY, node.path, UndoState.REGISTERED);
+    }
+  }
+
+  /** Runs the {@code finally} of a step that is left in the ordinary way; whether it is over. */
+  public boolean advanceFinally(Node node) {
+    StepMemory step = run.step(node);
+    if (!(step.phase() instanceof StepPhase.Leaving left)) {
+      return step.over();
+    }
+    Optional<RunMemory.Undoable> entry = run.lastly(node);
+    if (entry.isPresent() && !entry.get().settled) {
+      if (!unwind(entry.get())) {
+        return false;
+      }
+      if (entry.get().state != UndoState.DEBT) {
+        run.memory.stack.remove(entry.get());
+      }
+    }
+    run.settle(node, left.state(), left.detailText());
+    return true;
+  }
+
+  /** One that has begun is brought to its end, unless everything shall stay as it is. */
+  public boolean quietFinally(Node node) {
+    boolean leave = run.memory.leaves();
+    return leave ? quiet() && advanceFinally(node) : advanceFinally(node);
+  }
+
+  /** Paths of what was changed, in children too. */
+  public List<String> changed() {
+    List<String> changed = new ArrayList<>();
+    for (RunMemory.Undoable entry : run.memory.stack) {
+      StepMemory step = run.step(run.tree.node(entry.path));
+      switch (entry.kind) {
+        case UNDO -> {
+          if (step.mayHaveChanged()) {
+            changed.add(entry.path);
+          }
+        }
+        case CHILD -> step.left.forEach(path -> changed.add(entry.path + "/" + path));
+        case FINALLY -> {}
+      }
+    }
+    return changed;
+  }
+}

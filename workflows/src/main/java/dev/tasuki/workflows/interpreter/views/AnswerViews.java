@@ -1,0 +1,84 @@
+package dev.tasuki.workflows.interpreter.views;
+
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.RunView.Answered;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.state.FormMemory;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+
+/** What users said at gates and in forms and what they ordered, as it is shown. */
+final class AnswerViews {
+  /** Of a run that asks in a loop, the newest are enough to look at. */
+  private static final int MOST = 50;
+
+  private AnswerViews() {}
+
+  /** The view with the newest answers, and with a note if there were more. */
+  static RunView addTo(RunView view, RunMemory memory) {
+    List<Answered> all = of(memory);
+    int from = Math.max(0, all.size() - MOST);
+    int leftOut = from + memory.ordersLeftOut;
+    List<Text> notes = new ArrayList<>(view.noteTexts());
+    if (leftOut > 0) {
+      notes.add(Text.of("answers-left-out", leftOut));
+    }
+    return view.withAnswers(all.subList(from, all.size())).withNotes(notes);
+  }
+
+  /** In the order of time. */
+  private static List<Answered> of(RunMemory memory) {
+    List<Answered> answers = new ArrayList<>(memory.orders);
+    memory.gates.forEach(
+        (path, gate) -> {
+          gate.passages
+              .values()
+              .forEach(passage -> decided(path, passage.decisions(), true, answers));
+          if (!gate.passages.containsKey(gate.revision)) {
+            decided(path, gate.decisions, false, answers);
+          }
+        });
+    memory.forms.forEach(
+        (path, form) ->
+            form.answered
+                .filter(_ -> form.state == FormMemory.State.ANSWERED)
+                .ifPresent(
+                    at ->
+                        answers.add(
+                            new Answered(
+                                path,
+                                form.revision,
+                                Answered.ANSWER,
+                                form.by.orElse(""),
+                                at,
+                                "",
+                                form.answer,
+                                true))));
+    answers.sort(Comparator.comparing(Answered::at));
+    return answers;
+  }
+
+  private static void decided(
+      String path, List<Signed<DecisionRecord>> decisions, boolean passed, List<Answered> answers) {
+    decisions.forEach(decision -> answers.add(decided(path, decision.body(), passed)));
+  }
+
+  private static Answered decided(String path, DecisionRecord decision, boolean passed) {
+    String word = decision.verdict() == Verdict.DENY ? Answered.DENY : Answered.APPROVE;
+    return new Answered(
+        path,
+        decision.revision(),
+        decision.breakGlass() ? Answered.BREAK_GLASS : word,
+        decision.person().name(),
+        decision.at(),
+        decision.reason(),
+        new TreeMap<>(),
+        passed || decision.verdict() == Verdict.DENY);
+  }
+}

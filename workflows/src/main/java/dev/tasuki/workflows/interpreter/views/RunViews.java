@@ -1,0 +1,297 @@
+package dev.tasuki.workflows.interpreter.views;
+
+import dev.tasuki.protocol.pause.Standstill;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.Kept;
+import dev.tasuki.values.type.Values;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepBindings;
+import dev.tasuki.workflows.interpreter.context.ValueText;
+import dev.tasuki.workflows.interpreter.forms.Forms;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.holds.HeldSteps;
+import dev.tasuki.workflows.interpreter.state.FormMemory;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows a run to users, from what it remembers. */
+public final class RunViews {
+  private static final int GLANCE_CHANGES = 20;
+
+  private static final Comparator<Node> UNDOING_FIRST =
+      Comparator.comparing((Node node) -> !node.unwinding())
+          .thenComparingInt(Node::order)
+          .thenComparing(node -> node.path);
+
+  private final Run run;
+  private final Gatekeeper gates;
+  private final Forms forms;
+  private final HeldSteps heldSteps;
+  private final StepViews steps;
+  private final CleanUps cleanUps;
+
+  public RunViews(Run run, Gatekeeper gates, Forms forms, HeldSteps heldSteps) {
+    this.run = run;
+    this.gates = gates;
+    this.forms = forms;
+    this.heldSteps = heldSteps;
+    this.steps = new StepViews(run);
+    this.cleanUps = new CleanUps(run);
+  }
+
+  private RunState state() {
+    RunMemory memory = run.memory;
+    if (memory.outcome.isPresent()) {
+      return memory.outcome.get();
+    }
+    if (run.paused()) {
+      return RunState.PAUSED;
+    }
+    if (!run.holds().isEmpty() && (memory.ending.isEmpty() || settledButHeld())) {
+      return RunState.HELD;
+    }
+    if (stopped().isPresent()) {
+      return RunState.PAUSED;
+    }
+    if (memory.ending.isPresent()) {
+      return memory.ending.get().undo() ? RunState.UNDOING : RunState.RUNNING;
+    }
+    boolean asks =
+        memory.gates.values().stream().anyMatch(g -> g.state == GateMemory.State.OPEN)
+            || memory.forms.values().stream().anyMatch(f -> f.state == FormMemory.State.OPEN);
+    boolean works = memory.pending.values().stream().anyMatch(p -> p.purpose().works());
+    return asks || (!works && !memory.pending.isEmpty()) ? RunState.WAITING : RunState.RUNNING;
+  }
+
+  /** A step that a pause keeps from acting. */
+  private Optional<StepMemory> stopped() {
+    return run.memory.steps.values().stream()
+        .filter(step -> step.phase() instanceof StepPhase.Switched)
+        .filter(
+            step -> step.standstill.filter(by -> by.kind() == Standstill.Kind.PAUSE).isPresent())
+        .findFirst();
+  }
+
+  private Text paused() {
+    Text why =
+        run.memory
+            .pause
+            .map(Pause::withWayOn)
+            .or(() -> stopped().map(StepMemory::detail))
+            .orElse(Text.EMPTY);
+    boolean undo = run.memory.ending.filter(RunMemory.Ending::undo).isPresent();
+    return Text.of("paused.now", undo ? Text.of("what-done-undone", why) : why);
+  }
+
+  /** On its way out, and nothing moves until a person says something. */
+  private boolean settledButHeld() {
+    return run.memory.pending.isEmpty();
+  }
+
+  /** What users are asked, found once for each look at the run. */
+  private record Open(
+      List<RunView.Held> holds, List<RunView.Question> questions, List<RunView.Form> forms) {
+    /** Where users look first. */
+    Optional<String> first() {
+      return holds.stream()
+          .map(RunView.Held::path)
+          .findFirst()
+          .or(() -> questions.stream().map(RunView.Question::gate).findFirst())
+          .or(() -> forms.stream().map(RunView.Form::path).findFirst());
+    }
+  }
+
+  private Open open() {
+    return new Open(heldSteps.shown(), gates.shown(), forms.shown());
+  }
+
+  public RunView view() {
+    return AnswerViews.addTo(view(open(), changes(), steps.all()), run.memory);
+  }
+
+  /** What a person sees at one glance, at a cost that does not grow with the run. */
+  public RunExcerpt excerpt() {
+    int from = Math.max(0, run.memory.stack.size() - GLANCE_CHANGES);
+    Open open = open();
+    // Where users look first: what is held or asked, else what runs.
+    StepViews.Window window = steps.around(open.first().flatMap(run.tree::find).or(this::active));
+    RunView view =
+        view(
+            open, changes(run.memory.stack.subList(from, run.memory.stack.size())), window.steps());
+    return new RunExcerpt(view, window.before(), window.after(), from > 0);
+  }
+
+  private RunView view(Open open, List<RunView.Change> changes, List<StepView> shown) {
+    RunState state = state();
+    StartRecord start = run.start.body();
+    Text wrong = wrong(open);
+    Text now = now(open, state);
+    List<Text> notes = run.memory.notes();
+    return new RunView(
+        start.workflowId(),
+        run.reference.firstRunId(),
+        run.runbook.definition().id(),
+        run.runbook.definition().title(),
+        start.definitionDigest(),
+        start.target(),
+        start.requester(),
+        start.mode(),
+        start.reason(),
+        start.parameters(),
+        start.alert(),
+        run.memory.started.orElse(start.at()),
+        run.memory.ended,
+        state,
+        wrong.english(),
+        changes,
+        now.english(),
+        open.questions(),
+        open.holds(),
+        shown,
+        Text.inEnglish(notes),
+        open.forms(),
+        locks(),
+        run.memory.evidence,
+        run.memory.proposals,
+        StepBindings.byName(run.memory.outputs.map(o -> Values.toJson(Kept.read(o))).orElse(null)),
+        start.bundle(),
+        List.of(),
+        start.occasion().flatMap(Occasion::triage),
+        wrong,
+        now,
+        notes);
+  }
+
+  private Text wrong(Open open) {
+    List<Text> wrong = new ArrayList<>();
+    run.start.body().alert().map(RunViews::inWords).map(Text::literal).ifPresent(wrong::add);
+    run.alertOver().ifPresent(wrong::add);
+    open.holds().forEach(hold -> wrong.add(Text.join(": ", hold.path(), hold.whyText())));
+    if (run.memory.ending.isPresent() && !run.memory.ending.get().outcome().good()) {
+      wrong.add(run.memory.ending.get().messageText());
+    }
+    return Run.cut(Text.join(" · ", wrong), 1000);
+  }
+
+  private static String inWords(AlertOrigin alert) {
+    return alert.summary().isBlank() ? alert.name() : alert.name() + ": " + alert.summary();
+  }
+
+  private List<RunView.Change> changes() {
+    return changes(run.memory.stack);
+  }
+
+  private List<RunView.Change> changes(List<RunMemory.Undoable> entries) {
+    List<RunView.Change> changes = new ArrayList<>();
+    for (RunMemory.Undoable undo : entries) {
+      Node node = run.tree.node(undo.path);
+      StepMemory step = run.step(node);
+      if (undo.kind == RunMemory.Undoable.Kind.FINALLY || !step.mayHaveChanged()) {
+        continue;
+      }
+      boolean undone = !node.undo.isEmpty() || undo.kind == RunMemory.Undoable.Kind.CHILD;
+      changes.add(
+          new RunView.Change(
+              node.path,
+              node.step instanceof Step.Action action ? action.action() : "run",
+              changeLabel(node),
+              step.state() == StepState.DONE,
+              undone ? undo.state : UndoState.NONE,
+              run.decisions(node).stream().map(d -> d.body().person().name()).distinct().toList(),
+              step.ended.or(() -> step.started).orElse(run.now),
+              cleanUps.of(node)));
+    }
+    return changes;
+  }
+
+  private Text now(Open open, RunState state) {
+    if (run.memory.outcome.isPresent()) {
+      return Text.of("now.ended", run.memory.outcome.get().word(), run.memory.message());
+    }
+    if (state == RunState.HELD) {
+      RunView.Held first = open.holds().getFirst();
+      return Text.of("held-at-waits", first.path(), String.join(", ", first.ways()));
+    }
+    if (state == RunState.PAUSED) {
+      return paused();
+    }
+    if (!open.questions().isEmpty()) {
+      RunView.Question first = open.questions().getFirst();
+      Text who = ValueText.approvers(first.missing());
+      return first.approved().isEmpty()
+          ? Text.of("waits-answer-until", who, first.ask(), first.expires())
+          : Text.of(
+              "waits-more-approvals",
+              first.given(),
+              first.approvals().size(),
+              who,
+              first.ask(),
+              first.expires());
+    }
+    if (!open.forms().isEmpty()) {
+      RunView.Form first = open.forms().getFirst();
+      return Text.of("waits-answer", ValueText.anyOf(first.who()), first.promptText());
+    }
+    Optional<Text> locked =
+        run.memory.steps.values().stream()
+            .filter(step -> step.phase() instanceof StepPhase.Locking)
+            .map(StepMemory::detail)
+            .findFirst();
+    if (locked.isPresent() && state == RunState.WAITING) {
+      return locked.get();
+    }
+    return active()
+        .map(node -> Text.of(node.unwinding() ? "now.undoes" : "now.runs", doing(node)))
+        .orElse(Text.of("about-begin"));
+  }
+
+  private Text doing(Node node) {
+    StepMemory step = run.step(node);
+    String label = run.label(node);
+    Text doing = step.attempts > 1 ? Text.of("attempt", label, step.attempts) : Text.literal(label);
+    return step.detail().isEmpty() ? doing : Text.join(" · ", doing, step.detail());
+  }
+
+  /** The first step that something is under way for; those that unwind before others. */
+  private Optional<Node> active() {
+    return run.memory.pending.values().stream()
+        .filter(p -> p.purpose() != Purpose.GROUP_LATE)
+        .flatMap(p -> run.tree.find(p.path()).stream())
+        .filter(n -> !n.root())
+        .min(UNDOING_FIRST);
+  }
+
+  private List<RunView.Lock> locks() {
+    List<RunView.Lock> locks = new ArrayList<>();
+    run.memory.locks.forEach(
+        (key, lock) ->
+            locks.add(
+                new RunView.Lock(key, lock.held, lock.owner, lock.since, lock.holder, lock.place)));
+    return locks;
+  }
+
+  private String changeLabel(Node node) {
+    String label = run.label(node);
+    return node.step instanceof Step.Action action && action.head().title().isEmpty()
+        ? action.awsOperation().map(operation -> operation + ": " + label).orElse(label)
+        : label;
+  }
+}

@@ -1,0 +1,121 @@
+package dev.tasuki.workflows.interpreter.views;
+
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.StepView;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The step tree of a run, a line each. */
+final class StepViews {
+  /** Shown at a glance, and of these so many before what users look at. */
+  private static final int WINDOW = 60;
+
+  private static final int BEFORE = 20;
+
+  private final Run run;
+
+  /** Titles of the ended steps of the last window, by path: a title is an expression, and costs. */
+  private Map<String, StepView> ended = new TreeMap<>();
+
+  StepViews(Run run) {
+    this.run = run;
+  }
+
+  /**
+   * Some of the steps, in order.
+   *
+   * @param before steps of the body that are left out before these
+   * @param after the same, behind
+   */
+  record Window(List<StepView> steps, int before, int after) {}
+
+  List<StepView> all() {
+    return of(run.tree.body(), run::label);
+  }
+
+  Window around(Optional<Node> focus) {
+    List<Node> body = run.tree.body();
+    int at = focus.map(this::position).orElse(0);
+    int from = Math.max(0, Math.min(at - BEFORE, body.size() - WINDOW));
+    int to = Math.min(body.size(), from + WINDOW);
+    List<StepView> steps = of(unfolded(body.subList(from, to)), this::title);
+    ended = new TreeMap<>();
+    steps.stream()
+        .filter(step -> step.ended().isPresent())
+        .forEach(step -> ended.put(step.path(), step));
+    return new Window(steps, from, body.size() - to);
+  }
+
+  /** Without what {@link StepView#folded} would leave out. */
+  private List<Node> unfolded(List<Node> nodes) {
+    List<Node> shown = new ArrayList<>();
+    int deepest = Integer.MAX_VALUE;
+    for (Node node : nodes) {
+      if (node.depth <= deepest) {
+        shown.add(node);
+        StepState state = run.step(node).state();
+        boolean idle = state == StepState.PENDING || state == StepState.SKIPPED;
+        deepest = idle && node.step instanceof Step.Block ? node.depth : Integer.MAX_VALUE;
+      }
+    }
+    return shown;
+  }
+
+  private String title(Node node) {
+    StepView last = ended.get(node.path);
+    return last != null && last.ended().equals(run.step(node).ended)
+        ? last.title()
+        : run.label(node);
+  }
+
+  /** What stands aside is shown behind its step. */
+  private int position(Node node) {
+    Node at = node;
+    while (at.aside()) {
+      at = at.origin.orElseThrow();
+    }
+    return at.position;
+  }
+
+  private List<StepView> of(List<Node> nodes, Function<Node, String> title) {
+    List<StepView> steps = new ArrayList<>();
+    for (Node node : nodes) {
+      steps.add(step(node, title.apply(node)));
+      node.undo.forEach(undo -> addAside(undo, steps));
+      node.lastly.forEach(last -> addAside(last, steps));
+    }
+    return steps;
+  }
+
+  private void addAside(Node node, List<StepView> steps) {
+    StepMemory memory = run.memory.steps.get(node.path);
+    if (memory != null && memory.started.isPresent()) {
+      steps.add(step(node, run.label(node)));
+    }
+    node.children.forEach(child -> addAside(child, steps));
+  }
+
+  private StepView step(Node node, String title) {
+    StepMemory step = run.step(node);
+    return new StepView(
+        node.path,
+        node.depth,
+        node.item() ? "item" : node.step.kind(),
+        title,
+        node.step instanceof Step.Action action ? action.action() : "",
+        step.state(),
+        step.detail().english(),
+        step.attempts,
+        step.started,
+        step.ended,
+        step.detail());
+  }
+}

@@ -1,0 +1,44 @@
+package dev.tasuki.workflows.interpreter.walking;
+
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.values.type.Kept;
+import dev.tasuki.workflows.interpreter.context.Frame;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepBindings;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Building blocks: parameters on the way in, outputs on the way out. */
+final class Blocks {
+  private final Run run;
+
+  Blocks(Run run) {
+    this.run = run;
+  }
+
+  void enter(Node node, Step.Block block) {
+    try {
+      run.step(node).input =
+          StepBindings.given(block.parameters(), block.with(), run.scope.of(node));
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+
+  /** Whether its outputs have values; else it has failed. */
+  boolean leave(Node node, Step.Block block) {
+    try {
+      Frame inside = node.children.isEmpty() ? Frame.block(node) : node.children.getFirst().frame;
+      SortedMap<String, Object> outputs =
+          StepBindings.evaluate(block.outputs(), run.scope.atEnd(node, inside));
+      outputs.put("outcome", "done");
+      run.step(node).value = Optional.of(Kept.write(outputs));
+      return true;
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+      return false;
+    }
+  }
+}

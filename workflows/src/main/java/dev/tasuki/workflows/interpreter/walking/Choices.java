@@ -1,0 +1,70 @@
+package dev.tasuki.workflows.interpreter.walking;
+
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.Walk;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.List;
+
+/** Takes the first case that holds. */
+final class Choices {
+  private final Run run;
+  private final StepLists lists;
+
+  Choices(Run run, StepLists lists) {
+    this.run = run;
+    this.lists = lists;
+  }
+
+  /** Decides once; a choice that is gone on with stays at its case. */
+  void enter(Node node, Step.Choose choose) {
+    StepMemory step = run.step(node);
+    if (step.entered) {
+      return;
+    }
+    try {
+      step.chosen = first(node, choose);
+      step.say(inWords(node, choose, step.chosen));
+      for (Node child : node.children) {
+        if (child.part != step.chosen) {
+          run.leave(child);
+        }
+      }
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+
+  private int first(Node node, Step.Choose choose) {
+    for (int i = 0; i < choose.cases().size(); i++) {
+      if (Expressions.test(choose.cases().get(i).when(), run.scope.of(node))) {
+        return i;
+      }
+    }
+    return choose.cases().size();
+  }
+
+  private Text inWords(Node node, Step.Choose choose, int chosen) {
+    if (chosen == choose.cases().size()) {
+      return Text.of(choose.otherwise().isEmpty() ? "no-case-holds" : "step.otherwise");
+    }
+    Step.Case one = choose.cases().get(chosen);
+    return one.title()
+        .map(title -> Text.literal(run.text(node, title)))
+        .orElseGet(() -> Text.of("chosen", Run.cut(one.when().text(), 200)));
+  }
+
+  /** Whether the chosen case has come to its end. */
+  boolean advance(Node node, Walk walk) {
+    int chosen = run.step(node).chosen;
+    return lists.advance(node, ofCase(node, chosen), walk);
+  }
+
+  static List<Node> ofCase(Node node, int part) {
+    return node.children.stream().filter(child -> child.part == part).toList();
+  }
+}

@@ -1,0 +1,82 @@
+package dev.tasuki.workflows.interpreter.walking;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.Kept;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.StepBindings;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** The steps that only evaluate expressions: {@code set}, {@code assert}, {@code finish}. */
+final class ExpressionSteps {
+  private final Run run;
+
+  ExpressionSteps(Run run) {
+    this.run = run;
+  }
+
+  void set(Node node, Step.Set set) {
+    try {
+      SortedMap<String, Object> values = StepBindings.evaluate(set.values(), run.scope.of(node));
+      run.step(node).value = Optional.of(Kept.write(values));
+      run.over(node, StepState.DONE, Text.EMPTY);
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+
+  void check(Node node, Step.Assert assertion) {
+    try {
+      if (Expressions.test(assertion.condition(), run.scope.of(node))) {
+        run.over(node, StepState.DONE, Text.EMPTY);
+        return;
+      }
+      Text message = Text.literal(Expressions.report(assertion.message(), run.scope.of(node)));
+      if (run.dryRun.begun()) {
+        run.dryRun.passBy(node, Text.of("does-not-hold", message));
+        return;
+      }
+      OnFailure then = node.aside() ? OnFailure.CONTINUE : assertion.head().onFailure();
+      run.step(node).code = Optional.of(RunbookError.ASSERT_FAILED);
+      switch (then) {
+        case HOLD ->
+            run.ends.hold(node, Hold.Kind.STEP, RunbookError.ASSERT_FAILED, message, false);
+        case CONTINUE -> run.over(node, StepState.FAILED, message);
+        case UNDO -> {
+          run.over(node, StepState.FAILED, message);
+          run.end(RunState.REFUSED, message, true);
+        }
+      }
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+
+  void finish(Node node, Step.Finish finish) {
+    try {
+      Text message = Text.literal(Expressions.report(finish.message(), run.scope.of(node)));
+      if (finish.next().isPresent()) {
+        run.propose(node, run.text(node, finish.next().get()), finish.with());
+      }
+      run.over(node, StepState.DONE, message);
+      switch (finish.outcome()) {
+        case DONE -> run.end(RunState.DONE, message, false);
+        case NO_ACTION -> run.end(RunState.NO_ACTION, message, false);
+        case HANDED_OVER -> run.end(RunState.HANDED_OVER, message, false);
+        case REFUSED -> run.end(RunState.REFUSED, message, true);
+        case FAILED -> run.end(RunState.FAILED, message, true);
+      }
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+}

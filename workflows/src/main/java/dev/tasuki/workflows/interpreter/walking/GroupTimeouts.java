@@ -1,0 +1,81 @@
+package dev.tasuki.workflows.interpreter.walking;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.OnTimeout;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.state.Hold;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The time of groups, loops, parallels and choices as a whole. */
+final class GroupTimeouts {
+  private final Run run;
+  private final Stopping stopping;
+
+  GroupTimeouts(Run run, Stopping stopping) {
+    this.run = run;
+    this.stopping = stopping;
+  }
+
+  void enter(Node node) {
+    StepMemory step = run.step(node);
+    if (!(node.step instanceof Step.Composite group)
+        || group.timeout().isEmpty()
+        || node.role == Node.Role.ITEM
+        || step.lateTimer.isPresent()) {
+      return;
+    }
+    try {
+      Duration timeout = run.duration(node, group.timeout().get());
+      step.deadline = Optional.of(run.now.plus(timeout));
+      String summary = "time for " + run.label(node) + " is up";
+      step.lateTimer = Optional.of(run.timer(node.path, Purpose.GROUP_LATE, timeout, summary));
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+
+  void up(Node node) {
+    StepMemory step = run.step(node);
+    step.lateTimer = Optional.empty();
+    step.late = step.phase() instanceof StepPhase.Inside;
+  }
+
+  /** What runs in it is cancelled and looked up; then its {@code on-timeout}. */
+  void advance(Node node) {
+    if (!stopping.inside(node)) {
+      return;
+    }
+    StepMemory step = run.step(node);
+    Text why =
+        step.deadline.map(by -> Text.of("run.late.plain", by)).orElse(Text.of("late.untimed"));
+    OnTimeout then =
+        node.step instanceof Step.Composite group && !node.aside()
+            ? group.onTimeout()
+            : OnTimeout.CONTINUE;
+    if (node.aside()) {
+      step.code = Optional.of(RunbookError.STEP_LATE);
+    }
+    switch (then) {
+      case HOLD -> run.ends.hold(node, Hold.Kind.GROUP, RunbookError.STEP_LATE, why, false);
+      case CONTINUE -> {
+        run.leaveInside(node);
+        run.over(node, StepState.TIMED_OUT, why);
+      }
+      case UNDO -> {
+        run.leaveInside(node);
+        run.over(node, StepState.TIMED_OUT, why);
+        run.end(RunState.FAILED, Text.join(" ", run.label(node), why), true);
+      }
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package dev.tasuki.workflows.interpreter.walking;
+
+import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.Walk;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.util.List;
+
+/** The children of a step, in order or at the same time. */
+final class StepLists {
+  private final Run run;
+
+  StepLists(Run run) {
+    this.run = run;
+  }
+
+  /** Whether they have come to their end; aside of the body, a failure ends the whole list. */
+  boolean advance(Node node, List<Node> steps, Walk walk) {
+    StepMemory step = run.step(node);
+    while (step.cursor < steps.size()) {
+      Node child = steps.get(step.cursor);
+      boolean over = walk.advance(child);
+      if (step.over()) {
+        return false;
+      }
+      if (!over || !run.goesOn(node)) {
+        return false;
+      }
+      if (failsWith(node, child)) {
+        return false;
+      }
+      step.cursor++;
+    }
+    return true;
+  }
+
+  /** Branches at the same time; all are awaited, and a held one does not stop those beside it. */
+  boolean advanceTogether(Node node, Walk walk) {
+    boolean all = true;
+    for (Node branch : node.children) {
+      all &= walk.advance(branch);
+      if (run.step(node).over() || !run.goesOn(node)) {
+        return false;
+      }
+    }
+    return all && survives(node);
+  }
+
+  /** Whether none of its children ends the step; the first that does has ended it. */
+  boolean survives(Node node) {
+    for (Node child : node.children) {
+      if (failsWith(node, child)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean failsWith(Node node, Node child) {
+    if (!failsAside(child)) {
+      return false;
+    }
+    StepMemory failed = run.step(child);
+    run.step(node).code = failed.code;
+    run.over(node, failed.state(), failed.detail());
+    return true;
+  }
+
+  /** Whether this is the failure of a step in an undo, a finally or a guard that ends it. */
+  private boolean failsAside(Node child) {
+    if (!child.aside() || child.step.head().onFailure() == OnFailure.CONTINUE) {
+      return false;
+    }
+    return switch (run.step(child).state()) {
+      case FAILED, DENIED, UNKNOWN -> true;
+      case TIMED_OUT -> run.step(child).code.isPresent();
+      case PENDING, WAITING, RUNNING, DONE, SKIPPED, HELD, NOT_RUN -> false;
+    };
+  }
+}

@@ -1,0 +1,158 @@
+package dev.tasuki.workflows.interpreter.walking;
+
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.attempts.Attempts;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.forms.Forms;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.locks.Locks;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import dev.tasuki.workflows.interpreter.undo.Unwinder;
+import java.util.Optional;
+
+/**
+ * Brings steps to rest without beginning anything: reads are dropped; the outcome of a change that
+ * is under way is awaited, and where a person or a group's time wants it, it is asked to stop.
+ */
+final class Stopping {
+  private final Run run;
+  private final Gatekeeper gates;
+  private final Forms forms;
+  private final Locks locks;
+  private final Attempts attempts;
+  private final Unwinder unwinder;
+
+  Stopping(
+      Run run, Gatekeeper gates, Forms forms, Locks locks, Attempts attempts, Unwinder unwinder) {
+    this.run = run;
+    this.gates = gates;
+    this.forms = forms;
+    this.locks = locks;
+    this.attempts = attempts;
+    this.unwinder = unwinder;
+  }
+
+  boolean quiet(Node node) {
+    StepMemory step = run.step(node);
+    return switch (step.phase()) {
+      case StepPhase.Idle _ -> step.reread.map(r -> quiet(run.tree.node(r))).orElse(true);
+      case StepPhase.Entering _, StepPhase.Over _ -> true;
+      case StepPhase.AtGate _ -> {
+        node.gatekeeper().ifPresent(gates::close);
+        // One inside may be held, since the approval request could not be prepared for it.
+        yield inside(node) && rested(step);
+      }
+      case StepPhase.AtForm _ -> {
+        forms.stop(node);
+        yield node.task() ? held(node, step) : rested(step);
+      }
+      case StepPhase.Locking _ -> {
+        locks.giveUp();
+        if (step.unknown) {
+          run.ends.holdUnknown(node, Text.of("last-attempt-lost"));
+          yield held(node, step);
+        }
+        yield rested(step);
+      }
+      case StepPhase.Placing placing -> {
+        run.dropCall(placing.call());
+        yield rested(step);
+      }
+      case StepPhase.Guarding _ -> guarding(node, step);
+      case StepPhase.Looking looking -> {
+        run.dropCall(looking.call());
+        yield rested(step);
+      }
+      case StepPhase.Resting resting -> {
+        if (resting.purpose() == Purpose.SETTLE) {
+          yield false;
+        }
+        run.dropTimer(resting.timer());
+        yield rested(step);
+      }
+      case StepPhase.Acting acting -> acting(node, step, acting.call());
+      case StepPhase.Switched _ -> attempts.quiet(node);
+      case StepPhase.Probing _, StepPhase.Sealing _ -> false;
+      case StepPhase.Holding _ -> held(node, step);
+      case StepPhase.Leaving _ -> unwinder.quietFinally(node);
+      case StepPhase.Inside _ -> inside(node);
+    };
+  }
+
+  private boolean guarding(Node node, StepMemory step) {
+    boolean quiet = true;
+    for (Node guard : run.tree.guards(node)) {
+      quiet &= quiet(guard);
+    }
+    if (run.memory.guarding.equals(Optional.of(node.path))) {
+      run.memory.guarding = Optional.empty();
+    }
+    return quiet && rested(step);
+  }
+
+  private boolean acting(Node node, StepMemory step, String call) {
+    if (!run.tree.changes(node) && !(node.step instanceof Step.Run)) {
+      run.dropCall(call);
+      return rested(step);
+    }
+    boolean leave = run.memory.leaves();
+    if (leave && node.step instanceof Step.Run) {
+      leaveChild(step, call);
+      return false;
+    }
+    boolean stop = run.memory.ending.map(RunMemory.Ending::stop).orElse(true);
+    if (stop && !step.cancelling) {
+      step.cancelling = true;
+      step.say(Text.of("asked-stop-outcome"));
+      run.orders.add(new RunOrder.CancelCall(call));
+    }
+    return false;
+  }
+
+  /** It touches nothing more either, also where it was asked to unwind before. */
+  private void leaveChild(StepMemory step, String call) {
+    if (!step.leaving) {
+      step.leaving = true;
+      step.say(Text.of("asked-leave-everything"));
+      Optional.ofNullable(run.memory.pending.get(call))
+          .ifPresent(child -> run.orders.add(new RunOrder.LeaveChild(call, child.subject())));
+    }
+  }
+
+  /** Only a change whose outcome nobody knows keeps the run from going on. */
+  private boolean held(Node node, StepMemory step) {
+    boolean undoing = run.memory.ending.map(RunMemory.Ending::undo).orElse(true);
+    if (!step.unknown || !undoing) {
+      step.hold = Optional.empty();
+      if (run.memory.ending.isEmpty()) {
+        step.backToStart();
+      }
+      return true;
+    }
+    if (step.hold.isPresent() && step.hold.get().ways().contains(WayOn.RETRY)) {
+      run.ends.holdUnknown(node, step.hold.get().whyText());
+    }
+    return false;
+  }
+
+  private static boolean rested(StepMemory step) {
+    step.comeToRest();
+    return true;
+  }
+
+  /** All that runs in there, not only the first. */
+  boolean inside(Node node) {
+    boolean quiet = true;
+    for (Node child : node.children) {
+      quiet &= run.step(child).over() || quiet(child);
+    }
+    return quiet;
+  }
+}

@@ -1,0 +1,84 @@
+package dev.tasuki.workflows.interpreter.walking;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.Values;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+
+/** Waits for a time to pass. */
+final class WaitSteps {
+  private static final Duration LONGEST = Duration.ofDays(400);
+
+  private final Run run;
+
+  WaitSteps(Run run) {
+    this.run = run;
+  }
+
+  /** One that was cut short goes on to the same moment. */
+  void enter(Node node, Step.Wait wait) {
+    StepMemory step = run.step(node);
+    try {
+      Instant until = step.deadline.orElse(run.now);
+      if (step.deadline.isEmpty()) {
+        until = until(Expressions.renderNeeded(wait.time(), run.scope.of(node)));
+        step.deadline = Optional.of(until);
+      }
+      Duration left = Duration.between(run.now, until);
+      if (left.compareTo(LONGEST) > 0) {
+        step.deadline = Optional.empty();
+        run.ends.fail(
+            node,
+            RunbookError.VALUE_OUT_OF_BOUNDS,
+            Text.of("would-wait-until", until),
+            StepState.FAILED);
+        return;
+      }
+      if (left.compareTo(Duration.ZERO) <= 0) {
+        run.over(node, StepState.DONE, Text.of("time-had-come"));
+        return;
+      }
+      if (run.dryRun.on()) {
+        run.dryRun.waived(node, Text.of("would-wait-until.2", until));
+        return;
+      }
+      step.showWaiting();
+      step.say(Text.of("run.waits", until));
+      run.ends.rest(node, Purpose.WAIT, left, run.label(node) + " · waits until " + until);
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+
+  private Instant until(Object time) {
+    if (time instanceof Instant moment) {
+      return moment;
+    }
+    if (time instanceof String text && text.contains("T") && !text.startsWith("P")) {
+      try {
+        return Instant.parse(text);
+      } catch (DateTimeParseException e) {
+        throw new RunbookException(
+            RunbookError.EXPRESSION_INVALID,
+            "\"" + Run.cut(text, 100) + "\" is no timestamp such as \"2026-11-22T09:00:00Z\"",
+            e);
+      }
+    }
+    return run.now.plus(Values.duration(time));
+  }
+
+  void over(Node node) {
+    run.over(node, StepState.DONE, Text.EMPTY);
+  }
+}

@@ -1,0 +1,281 @@
+package dev.tasuki.workflows.interpreter.walking;
+
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.attempts.Attempts;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Receivers;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.context.ServiceCall;
+import dev.tasuki.workflows.interpreter.context.Walk;
+import dev.tasuki.workflows.interpreter.forms.Forms;
+import dev.tasuki.workflows.interpreter.gates.Gatekeeper;
+import dev.tasuki.workflows.interpreter.guards.Guards;
+import dev.tasuki.workflows.interpreter.locks.Locks;
+import dev.tasuki.workflows.interpreter.protocol.Event;
+import dev.tasuki.workflows.interpreter.state.GateMemory;
+import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.StepMemory;
+import dev.tasuki.workflows.interpreter.state.StepPhase;
+import dev.tasuki.workflows.interpreter.undo.Unwinder;
+import java.util.Optional;
+
+/** Leads every step through its life; what a kind of step does is for the class of its kind. */
+public final class Walker implements Walk {
+  private final Run run;
+  private final Gatekeeper gates;
+  private final Guards guards;
+  private final Locks locks;
+  private final Forms forms;
+  private final Attempts attempts;
+  private final Unwinder unwinder;
+  private final Stopping stopping;
+  private final GroupTimeouts timeouts;
+  private final StepLists lists;
+  private final Choices choices;
+  private final Loops loops;
+  private final Blocks blocks;
+  private final ChildSteps children;
+  private final ExpressionSteps expressions;
+  private final WaitSteps waits;
+
+  public Walker(
+      Run run, Gatekeeper gates, Guards guards, Locks locks, Forms forms, Attempts attempts) {
+    this.run = run;
+    this.gates = gates;
+    this.guards = guards;
+    this.locks = locks;
+    this.forms = forms;
+    this.attempts = attempts;
+    this.unwinder = new Unwinder(run, locks, this);
+    this.stopping = new Stopping(run, gates, forms, locks, attempts, unwinder);
+    this.timeouts = new GroupTimeouts(run, stopping);
+    this.lists = new StepLists(run);
+    this.choices = new Choices(run, lists);
+    this.loops = new Loops(run, lists);
+    this.blocks = new Blocks(run);
+    this.children = new ChildSteps(run);
+    this.expressions = new ExpressionSteps(run);
+    this.waits = new WaitSteps(run);
+    Receivers on = run.receivers;
+    on.call(
+        Purpose.PLACE,
+        Target.class,
+        (node, target) -> run.step(node).targetKnown(target),
+        run.ends::fail);
+    on.call(Purpose.CHILD, Event.ChildEnded.class, children::ended, children::failed);
+    on.timer(Purpose.WAIT, waits::over);
+    on.timer(Purpose.GROUP_LATE, timeouts::up);
+  }
+
+  @Override
+  public boolean advance(Node node) {
+    while (true) {
+      StepMemory step = run.step(node);
+      if (step.over()) {
+        return true;
+      }
+      if (!run.goesOn(node)) {
+        return false;
+      }
+      StepPhase before = step.phase();
+      switch (before) {
+        case StepPhase.Idle _ -> begin(node);
+        case StepPhase.Locking _ -> {
+          if (step.attempts == 0) {
+            begin(node);
+          } else if (locks.ready(node)) {
+            // By its way in, whatever its condition says by now: it has begun.
+            step.enter();
+          }
+        }
+        case StepPhase.Guarding _ -> guarded(node);
+        case StepPhase.AtGate _ -> atGate(node);
+        case StepPhase.Entering _ -> enter(node);
+        case StepPhase.Inside _ -> inside(node);
+        case StepPhase.Leaving _ -> unwinder.advanceFinally(node);
+        case StepPhase.AtForm _,
+            StepPhase.Placing _,
+            StepPhase.Looking _,
+            StepPhase.Sealing _,
+            StepPhase.Acting _,
+            StepPhase.Resting _,
+            StepPhase.Probing _,
+            StepPhase.Switched _,
+            StepPhase.Holding _,
+            StepPhase.Over _ -> {}
+      }
+      if (step.phase().equals(before)) {
+        return step.over();
+      }
+    }
+  }
+
+  @Override
+  public boolean quiet(Node node) {
+    return stopping.quiet(node);
+  }
+
+  /** It runs its steps by this walker, which in turn needs it for {@code finally}. */
+  public Unwinder unwinder() {
+    return unwinder;
+  }
+
+  private void begin(Node node) {
+    StepMemory step = run.step(node);
+    if (step.reread.isPresent()) {
+      if (!advance(run.tree.node(step.reread.get()))) {
+        return;
+      }
+      step.reread = Optional.empty();
+    }
+    Optional<String> missing = run.dryRun.missing(node);
+    if (missing.isPresent()) {
+      run.dryRun.passBy(node, Text.of("needs-what-would", missing.get()));
+      return;
+    }
+    try {
+      var when = node.step.head().when();
+      if (when.isPresent() && !Expressions.test(when.get(), run.scope.of(node))) {
+        run.over(node, StepState.SKIPPED, Text.of("run.since", when.get().text()));
+        return;
+      }
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+      return;
+    }
+    if (stopsDiagnosis(node)) {
+      run.end(RunState.DONE, Text.of("diagnosed-nothing-changed", run.label(node)), false);
+      return;
+    }
+    if (run.targetUnknown(node)) {
+      lookUpTarget(node);
+      return;
+    }
+    if (wantsLocks(node) && locks.missing(node)) {
+      return;
+    }
+    if (node.gate().isPresent() && run.gate(node).state != GateMemory.State.PASSED) {
+      run.begin(node);
+      gates.ask(node, node, run.gate(node).whyAskedAnew());
+      return;
+    }
+    if (!(node.step instanceof Step.Action) && guards.wanted(node)) {
+      guards.begin(node);
+      return;
+    }
+    step.enter();
+  }
+
+  /** The step goes on from its beginning once the target is known. */
+  private void lookUpTarget(Node node) {
+    try {
+      run.step(node).lookUpTarget(run.calls.lookUpTarget(ServiceCall.PLACE, node.path, node));
+    } catch (RunbookException e) {
+      run.ends.fail(node, e);
+    }
+  }
+
+  private boolean wantsLocks(Node node) {
+    return !node.aside()
+        && (node.gate().isPresent() || run.tree.changes(node) || node.step instanceof Step.Run);
+  }
+
+  private boolean stopsDiagnosis(Node node) {
+    return run.start.body().mode() == Mode.DIAGNOSE
+        && !node.aside()
+        && (node.gate().isPresent() || run.tree.lasts(node) || node.step instanceof Step.Ask);
+  }
+
+  /**
+   * What goes on after an approval; an action has its guards read later, after its second preview.
+   */
+  private void atGate(Node node) {
+    if (node.gatekeeper().filter(g -> run.gate(g).state == GateMemory.State.PASSED).isEmpty()) {
+      return;
+    }
+    if (node.step instanceof Step.Action || !guards.wanted(node)) {
+      run.step(node).enter();
+    } else {
+      guards.begin(node);
+    }
+  }
+
+  private void guarded(Node node) {
+    if (!guards.advance(node, this)) {
+      return;
+    }
+    if (node.step instanceof Step.Action) {
+      attempts.attempt(node);
+    } else {
+      run.step(node).enter();
+    }
+  }
+
+  private void enter(Node node) {
+    if (wantsLocks(node) && locks.missing(node)) {
+      return;
+    }
+    run.begin(node);
+    unwinder.pushFinally(node);
+    switch (node.step) {
+      case Step.Action _ -> attempts.enter(node);
+      case Step.Assert assertion -> expressions.check(node, assertion);
+      case Step.Finish finish -> expressions.finish(node, finish);
+      case Step.Set set -> expressions.set(node, set);
+      case Step.Wait wait -> waits.enter(node, wait);
+      case Step.Group _, Step.Parallel _ -> goInside(node);
+      case Step.Choose choose -> {
+        choices.enter(node, choose);
+        goInside(node);
+      }
+      case Step.Loop loop -> {
+        loops.enter(node, loop);
+        goInside(node);
+      }
+      case Step.Block block -> {
+        blocks.enter(node, block);
+        goInside(node);
+      }
+      case Step.Ask ask -> forms.ask(node, ask);
+      case Step.Run child -> children.enter(node, child);
+    }
+  }
+
+  /** Unless the way in has failed. */
+  private void goInside(Node node) {
+    StepMemory step = run.step(node);
+    if (!(step.phase() instanceof StepPhase.Entering)) {
+      return;
+    }
+    step.goInside();
+    timeouts.enter(node);
+  }
+
+  private void inside(Node node) {
+    StepMemory step = run.step(node);
+    if (step.late) {
+      timeouts.advance(node);
+      return;
+    }
+    boolean end =
+        switch (node.step) {
+          case Step.Loop _ -> loops.advance(node, this);
+          case Step.Parallel _ -> lists.advanceTogether(node, this);
+          case Step.Choose _ -> choices.advance(node, this);
+          case Step.Block block ->
+              lists.advance(node, node.children, this) && blocks.leave(node, block);
+          case Step.Group _ -> lists.advance(node, node.children, this);
+          case Step.Leaf _ -> throw new IllegalStateException(node.path + " has no inside");
+        };
+    if (end) {
+      run.over(node, StepState.DONE, step.detail());
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package dev.tasuki.workflows.lock;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.lock.LockRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A run that has a lock, shares it, or waits for it.
+ *
+ * @param asked as in {@link LockRequest#asked}
+ * @param since when it came to stand where it stands: in the queue, or as holder
+ * @param settle as in {@link LockRequest#settle}
+ * @param under as in {@link LockRequest#under}
+ */
+public record LockClaim(
+    RunReference run,
+    Instant asked,
+    Instant since,
+    Duration settle,
+    List<RunReference> under,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean restricted) {
+  public LockClaim {
+    under = List.copyOf(under);
+  }
+
+  /** Its id, as other runs are told it. */
+  public String shownId() {
+    return restricted ? "-" : run.workflowId();
+  }
+
+  static LockClaim of(LockRequest request, Instant now) {
+    return new LockClaim(
+        request.run(),
+        request.asked(),
+        now,
+        request.settle(),
+        request.under(),
+        request.restricted());
+  }
+
+  boolean is(RunReference other) {
+    return run.equals(other);
+  }
+
+  LockClaim now(Instant now) {
+    return new LockClaim(run, asked, now, settle, under, restricted);
+  }
+
+  /** The same place, for a later request of the same run. */
+  LockClaim renewed(LockRequest request) {
+    return new LockClaim(
+        run, request.asked(), since, request.settle(), request.under(), request.restricted());
+  }
+}

@@ -1,0 +1,71 @@
+package dev.tasuki.workflows.namespace;
+
+import dev.tasuki.configuration.TasukiConfiguration.Temporal;
+import dev.tasuki.runs.view.RunAttribute;
+import io.grpc.StatusRuntimeException;
+import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
+import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;
+import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
+import io.temporal.api.workflowservice.v1.DescribeNamespaceResponse;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What Temporal says of a namespace. Every method throws {@link StatusRuntimeException} when
+ * Temporal refuses or does not answer in time.
+ */
+public final class Namespace {
+  /** The first call of a process connects, too. */
+  private static final long ANSWER_SECONDS = 10;
+
+  private final WorkflowServiceStubs stubs;
+  private final Temporal place;
+
+  /** The one that tasuki.yml names, by a connection that is there. */
+  public Namespace(WorkflowServiceStubs stubs, Temporal place) {
+    this.stubs = stubs;
+    this.place = place;
+  }
+
+  /**
+   * How worker, starter and command line all reach Temporal; nothing connects before it is used.
+   */
+  public static WorkflowServiceStubsOptions.Builder connection(Temporal place) {
+    return WorkflowServiceStubsOptions.newBuilder().setTarget(place.address());
+  }
+
+  public Temporal place() {
+    return place;
+  }
+
+  /** How long closed runs are kept; zero where the server does not say. */
+  public Duration retention() {
+    DescribeNamespaceResponse described =
+        stubs
+            .blockingStub()
+            .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+            .describeNamespace(
+                DescribeNamespaceRequest.newBuilder().setNamespace(place.namespace()).build());
+    return Duration.ofSeconds(
+        described.getConfig().getWorkflowExecutionRetentionTtl().getSeconds());
+  }
+
+  /** The search attributes that it has now. */
+  public NamespaceAttributes attributes() {
+    return NamespaceAttributes.ask(stubs, place.namespace());
+  }
+
+  /** Adds one that is not there. */
+  public void add(RunAttribute attribute) {
+    var _ =
+        OperatorServiceGrpc.newBlockingStub(stubs.blockingStub().getChannel())
+            .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+            .addSearchAttributes(
+                AddSearchAttributesRequest.newBuilder()
+                    .setNamespace(place.namespace())
+                    .putSearchAttributes(attribute.word(), NamespaceAttributes.typeOf(attribute))
+                    .build());
+  }
+}

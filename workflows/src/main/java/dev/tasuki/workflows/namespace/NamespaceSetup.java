@@ -1,0 +1,111 @@
+package dev.tasuki.workflows.namespace;
+
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.OperatorLines;
+import dev.tasuki.runs.view.RunAttribute;
+import dev.tasuki.values.message.Messages;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.temporal.api.enums.v1.IndexedValueType;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Adds to a namespace the search attributes that it lacks, and nothing else. */
+public final class NamespaceSetup {
+  private final Namespace namespace;
+  private final OperatorLines lines;
+  private final Locale language;
+  private final Messages messages;
+  private final Consumer<String> tell;
+
+  /**
+   * Of a namespace that is there.
+   *
+   * @param tell gets a line for each thing that is found, or done
+   */
+  public NamespaceSetup(Namespace namespace, Locale language, Consumer<String> tell) {
+    this.namespace = namespace;
+    this.lines = new OperatorLines(namespace.place());
+    this.language = language;
+    this.messages = TemporalCheckup.messages(language);
+    this.tell = tell;
+  }
+
+  /** Whether the namespace has all of them now. */
+  public boolean run() {
+    NamespaceAttributes there;
+    try {
+      var _ = namespace.retention();
+      there = namespace.attributes();
+    } catch (StatusRuntimeException e) {
+      Diagnosis refused = TemporalCheckup.refused(namespace.place(), e.getStatus(), language);
+      tell.accept(messages.text("setup.refused", refused.text()));
+      refused.mend().map(mend -> "  " + mend).ifPresent(tell);
+      return false;
+    }
+    String name = namespace.place().namespace();
+    List<RunAttribute> lacking = there.missing();
+    if (lacking.isEmpty()) {
+      tell.accept(messages.text("setup.there", name));
+      return true;
+    }
+    tell.accept(messages.text("setup.adds", name, AttributesCheckup.names(lacking)));
+    boolean all = true;
+    for (RunAttribute attribute : lacking) {
+      all &= added(attribute, there);
+    }
+    return all;
+  }
+
+  private boolean added(RunAttribute attribute, NamespaceAttributes there) {
+    if (there.types().containsKey(attribute.word())) {
+      tell.accept(
+          messages.text("setup.other", attribute.word(), attribute.type())
+              + "\n"
+              + lines.remove(attribute.word()));
+      return false;
+    }
+    try {
+      namespace.add(attribute);
+      tell.accept(messages.text("setup.added", attribute.word(), attribute.type()));
+      return true;
+    } catch (StatusRuntimeException e) {
+      return refused(attribute, there, e.getStatus());
+    }
+  }
+
+  private boolean refused(RunAttribute attribute, NamespaceAttributes there, Status status) {
+    switch (status.getCode()) {
+      case ALREADY_EXISTS -> {
+        // Somebody else runs this too.
+        tell.accept(messages.text("setup.added", attribute.word(), attribute.type()));
+        return true;
+      }
+      case PERMISSION_DENIED, UNAUTHENTICATED ->
+          tell.accept(
+              messages.text("setup.denied", attribute.word()) + "\n" + lines.add(attribute));
+      case INVALID_ARGUMENT, RESOURCE_EXHAUSTED, FAILED_PRECONDITION ->
+          tell.accept(
+              messages.text(
+                  "setup.full",
+                  attribute.word(),
+                  String.valueOf(status.getDescription()),
+                  attribute.type(),
+                  names(there, NamespaceAttributes.typeOf(attribute)),
+                  lines.remove("NAME")));
+      default ->
+          tell.accept(messages.text("setup.failed", attribute.word(), status.getCode().toString()));
+    }
+    return false;
+  }
+
+  private static String names(NamespaceAttributes there, IndexedValueType type) {
+    return there.types().entrySet().stream()
+        .filter(one -> one.getValue() == type)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.tasuki.workflows.namespace;
+
+import dev.tasuki.configuration.TasukiConfiguration.Temporal;
+import dev.tasuki.protocol.doctor.Checkup;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.Diagnosis.Condition;
+import dev.tasuki.protocol.doctor.OperatorLines;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.type.DurationText;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Whether Temporal answers, and its namespace is as runs need it. */
+public final class TemporalCheckup implements Checkup {
+  private static final String ADDRESS = "temporal.address";
+  static final String NAMESPACE = "temporal.namespace";
+
+  /** Who looks whether an alert is a run's own doing looks back so far. */
+  private static final Duration LEAST = Duration.ofDays(1);
+
+  private final Namespace namespace;
+  private final AttributesCheckup attributes;
+  private final Messages messages;
+
+  public TemporalCheckup(Namespace namespace, Locale language) {
+    this.namespace = namespace;
+    this.attributes = new AttributesCheckup(namespace, language);
+    this.messages = messages(language);
+  }
+
+  @Override
+  public String part() {
+    return ADDRESS;
+  }
+
+  @Override
+  public Condition unseen() {
+    return Condition.BROKEN;
+  }
+
+  @Override
+  public List<Diagnosis> look() {
+    List<Diagnosis> found = new ArrayList<>();
+    try {
+      found.add(kept(namespace.retention()));
+    } catch (StatusRuntimeException e) {
+      return List.of(refused(namespace.place(), e.getStatus(), messages));
+    }
+    found.addAll(attributes.look());
+    return found;
+  }
+
+  /** Why a worker or starter cannot work: what Temporal answered, or that it did not. */
+  public static Diagnosis refused(Temporal place, Status status, Locale language) {
+    return refused(place, status, messages(language));
+  }
+
+  private static Diagnosis refused(Temporal place, Status status, Messages messages) {
+    return switch (status.getCode()) {
+      case NOT_FOUND ->
+          Diagnosis.broken(
+              NAMESPACE,
+              messages.text("namespace.none", place.address(), place.namespace()),
+              messages.text("namespace.none.fix", new OperatorLines(place).create()));
+      case PERMISSION_DENIED, UNAUTHENTICATED ->
+          Diagnosis.broken(
+              NAMESPACE,
+              messages.text("namespace.denied", place.address(), place.namespace()),
+              messages.text("namespace.denied.fix", place.namespace()));
+      default ->
+          Diagnosis.broken(
+              ADDRESS,
+              messages.text("temporal.away", place.address(), status.getCode()),
+              messages.text("temporal.away.fix"));
+    };
+  }
+
+  private Diagnosis kept(Duration retention) {
+    Temporal place = namespace.place();
+    return retention.isZero() || retention.compareTo(LEAST) >= 0
+        ? Diagnosis.good(
+            ADDRESS,
+            messages.text(
+                "temporal.good", place.address(), place.namespace(), DurationText.write(retention)))
+        : Diagnosis.degraded(
+            NAMESPACE,
+            messages.text("namespace.forgets", place.namespace(), DurationText.write(retention)),
+            new OperatorLines(place).keepLonger());
+  }
+
+  static Messages messages(Locale language) {
+    return Messages.of(TemporalCheckup.class, language);
+  }
+}

@@ -1,0 +1,210 @@
+package dev.tasuki.workflows.namespace.sharing;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.doctor.Checkup;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.Sharing;
+import dev.tasuki.runs.signature.HistoryKeys;
+import dev.tasuki.values.message.Messages;
+import io.grpc.StatusRuntimeException;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/** Whether the running workers and starters share with this one what they must. */
+public final class SharingCheckup implements Checkup {
+  private static final String PART = "processes";
+  private static final int NAMED = 10;
+
+  private final Optional<String> process;
+  private final Map<SharedSetting, Sharing> settings = new EnumMap<>(SharedSetting.class);
+  private final ProcessReports reports;
+  private final Messages messages;
+
+  /** A running worker or starter. */
+  public record Member(String role, String host, int managementPort) {
+    public static final String WORKER = "worker";
+    public static final String STARTER = "starter";
+  }
+
+  private SharingCheckup(
+      Optional<Member> member,
+      TasukiConfiguration configuration,
+      Supplier<Optional<HistoryKeys>> history,
+      Sharing journal,
+      ProcessReports reports,
+      InstantSource clock,
+      Locale language) {
+    this.process = member.map(it -> ProcessReport.name(it.role(), it.host(), it.managementPort()));
+    this.reports = reports;
+    this.messages = Messages.of(SharingCheckup.class, language);
+    boolean signs = member.filter(it -> it.role().equals(Member.STARTER)).isPresent();
+    for (SharedSetting setting : SharedSetting.values()) {
+      settings.put(
+          setting,
+          switch (setting) {
+            case JOURNAL -> journal;
+            case PAYLOAD_STORE ->
+                configuration
+                    .evidence()
+                    .<Sharing>map(SharedFolder::new)
+                    .orElseGet(() -> new Sharing.Equal(Sharing.NONE));
+            case SIGNING_KEY -> SharedKeys.signing(configuration.keys(), signs);
+            case HISTORY_KEY -> SharedKeys.history(history, clock);
+            case PROOFS_REQUIRED -> SharedKeys.requiredFrom(configuration.keys().history(), clock);
+            case JOURNAL_KEY -> SharedKeys.journal(configuration.journal());
+            case PEOPLE -> SharedRules.people(configuration.people());
+            case GATES -> SharedRules.gates(configuration.policy());
+            case MAY -> SharedRules.may(configuration.policy());
+            case FREEZES -> SharedRules.freezes(configuration.freezes().values());
+            case TARGETS -> SharedRules.targets(configuration);
+          });
+    }
+  }
+
+  /** Each look also posts the process's own report. It keeps the keys that it has now. */
+  public static SharingCheckup ofProcess(
+      Member member,
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      Sharing journal,
+      ProcessReports reports,
+      InstantSource clock) {
+    Optional<HistoryKeys> history = historyKeys(configuration, secrets);
+    return new SharingCheckup(
+        Optional.of(member), configuration, () -> history, journal, reports, clock, Locale.ENGLISH);
+  }
+
+  /** Compares a file with the running processes. It writes and posts nothing. */
+  public static SharingCheckup ofDoctor(
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      Sharing journal,
+      WorkflowServiceStubs temporal,
+      Locale language) {
+    InstantSource clock = InstantSource.system();
+    return new SharingCheckup(
+        Optional.empty(),
+        configuration,
+        () -> historyKeys(configuration, secrets),
+        journal,
+        new PolledReports(temporal, configuration.temporal().namespace(), clock),
+        clock,
+        language);
+  }
+
+  private static Optional<HistoryKeys> historyKeys(
+      TasukiConfiguration configuration, Secrets secrets) {
+    return configuration.keys().history().map(keys -> keys.resolve(secrets));
+  }
+
+  @Override
+  public String part() {
+    return PART;
+  }
+
+  /** A store or a Temporal that hangs is named by its own checkup. */
+  @Override
+  public Diagnosis.Condition unseen() {
+    return Diagnosis.Condition.LEFT_OUT;
+  }
+
+  @Override
+  public List<Diagnosis> look() {
+    Map<String, ProcessReport> others = new TreeMap<>();
+    try {
+      // The last report of a name counts: a restart replaces what the process said before.
+      reports.read().stream()
+          .flatMap(text -> ProcessReport.read(text).stream())
+          .forEach(report -> others.put(report.process(), report));
+    } catch (StatusRuntimeException e) {
+      return List.of(
+          Diagnosis.unknown(
+              PART,
+              messages.text("shared.unknown", e.getStatus().getCode()),
+              messages.text("shared.unknown.fix")));
+    }
+    process.ifPresent(others::remove);
+    Map<SharedSetting, String> uses = new EnumMap<>(SharedSetting.class);
+    Map<SharedSetting, String> lacks = new EnumMap<>(SharedSetting.class);
+    List<Diagnosis> found = new ArrayList<>();
+    settings.forEach(
+        (setting, own) -> {
+          try {
+            found.addAll(compare(setting, own, others.values(), lacks));
+            if (process.isPresent()) {
+              own.fingerprint().ifPresent(used -> uses.put(setting, used));
+            }
+          } catch (IOException | RunbookException e) {
+            found.add(
+                Diagnosis.unknown(
+                    PART,
+                    messages.text("shared.unread", setting.key),
+                    messages.text("shared.unread.fix")));
+          }
+        });
+    process.ifPresent(name -> reports.post(new ProcessReport(name, uses, lacks).text()));
+    if (others.isEmpty()) {
+      return List.of(Diagnosis.leftOut(PART, messages.text("shared.alone")));
+    }
+    return found.isEmpty()
+        ? List.of(Diagnosis.good(PART, messages.text("shared.good", names(others.keySet()))))
+        : found;
+  }
+
+  /** Also notes what this process lacks, for its own report. */
+  private List<Diagnosis> compare(
+      SharedSetting setting,
+      Sharing own,
+      Collection<ProcessReport> others,
+      Map<SharedSetting, String> lacks)
+      throws IOException {
+    Set<String> using = new TreeSet<>();
+    Set<String> lacking = new TreeSet<>();
+    for (ProcessReport other : others) {
+      String used = other.uses().get(setting);
+      if (used != null && !own.has(used)) {
+        using.add(other.process());
+        if (setting.kind != SharedSetting.Kind.RULE) {
+          lacks.putIfAbsent(setting, used);
+        }
+      }
+      String lacked = other.lacks().get(setting);
+      if (lacked != null && own.has(lacked)) {
+        (setting.kind == SharedSetting.Kind.KEY ? lacking : using).add(other.process());
+      }
+    }
+    String mend = messages.text("shared.fix." + setting.kind.name().toLowerCase(Locale.ROOT));
+    List<Diagnosis> found = new ArrayList<>();
+    if (!using.isEmpty()) {
+      found.add(
+          Diagnosis.degraded(
+              setting.key, messages.text("shared." + setting.key, names(using)), mend));
+    }
+    if (!lacking.isEmpty()) {
+      found.add(
+          Diagnosis.degraded(setting.key, messages.text("shared.lacking", names(lacking)), mend));
+    }
+    return found;
+  }
+
+  private String names(Collection<String> processes) {
+    String first = String.join(", ", processes.stream().limit(NAMED).toList());
+    return processes.size() > NAMED
+        ? messages.text("shared.more", first, processes.size() - NAMED)
+        : first;
+  }
+}

@@ -1,0 +1,241 @@
+package dev.tasuki.workflows.pause;
+
+import static dev.tasuki.workflows.handler.InWorkflow.allowed;
+import static dev.tasuki.workflows.handler.InWorkflow.now;
+
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.incidents.model.RestrictedIds;
+import dev.tasuki.protocol.pause.SwitchWait;
+import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.pause.Switchboard;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.FreezeRecord;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.workflows.handler.InWorkflow;
+import dev.tasuki.workflows.pause.SwitchesState.Told;
+import io.temporal.worker.Worker;
+import io.temporal.worker.WorkflowImplementationOptions;
+import io.temporal.workflow.Async;
+import io.temporal.workflow.ContinueAsNewOptions;
+import io.temporal.workflow.Promise;
+import io.temporal.workflow.Workflow;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Keeps the switches for ever; its history is begun anew when Temporal suggests it. */
+public final class SwitchesOfNamespace implements SwitchesWorkflow {
+  private static final int CLICKS = 200;
+  private static final int AT_ONCE = 50;
+
+  private final Verifier verifier;
+  private final Messages messages;
+  private final boolean lost;
+  private Switchboard board;
+  private final List<RunReference> waiting;
+  private int liftedAt;
+  private final List<Told> told;
+
+  /** Orders about single runs that these are still to be told. */
+  private final Deque<Signed<SwitchRecord>> forRuns = new ArrayDeque<>();
+
+  private boolean tell;
+
+  private SwitchesOfNamespace(SwitchesState state, Verifier verifier, Messages messages) {
+    this.verifier = verifier;
+    this.messages = messages;
+    lost = state.lost();
+    board =
+        state
+            .board()
+            .orElseGet(() -> lost ? Switchboard.afterLoss(now()) : Switchboard.empty(now()));
+    waiting = new ArrayList<>(state.waiting());
+    liftedAt = state.liftedAt();
+    told = new ArrayList<>(state.told());
+  }
+
+  /** Makes a worker keep the switches. */
+  public static void register(Worker worker, Verifier verifier, Locale language) {
+    Messages messages = Messages.of(SwitchesOfNamespace.class, language);
+    worker.registerWorkflowImplementationFactory(
+        SwitchesWorkflow.class,
+        arguments ->
+            new SwitchesOfNamespace(arguments.get(0, SwitchesState.class), verifier, messages),
+        WorkflowImplementationOptions.getDefaultInstance());
+  }
+
+  @Override
+  public void run(SwitchesState sameState) {
+    while (true) {
+      show();
+      Workflow.await(() -> !forRuns.isEmpty() || tell || full());
+      while (!forRuns.isEmpty()) {
+        Signed<SwitchRecord> order = forRuns.removeFirst();
+        InWorkflow.tell(order.body().name(), SWITCHED, order);
+      }
+      if (tell) {
+        tell = false;
+        tellAll();
+      }
+      if (full() && forRuns.isEmpty() && !tell) {
+        Workflow.continueAsNew(
+            ContinueAsNewOptions.newBuilder().build(),
+            new SwitchesState(lost, Optional.of(board), waiting, liftedAt, told));
+      }
+    }
+  }
+
+  private static boolean full() {
+    return Workflow.getInfo().isContinueAsNewSuggested() && Workflow.isEveryHandlerFinished();
+  }
+
+  /** It is a hint: whoever is still stopped by another switch asks again. */
+  private void tellAll() {
+    List<RunReference> all = List.copyOf(waiting);
+    waiting.clear();
+    for (int i = 0; i < all.size(); i += AT_ONCE) {
+      List<Promise<Void>> some =
+          all.subList(i, Math.min(all.size(), i + AT_ONCE)).stream()
+              .map(run -> Async.procedure(() -> InWorkflow.tell(run.workflowId(), LIFTED)))
+              .toList();
+      Promise.allOf(some).get();
+    }
+  }
+
+  private void show() {
+    List<String> lines = new ArrayList<>();
+    board.paused().stream()
+        .filter(pause -> !RestrictedIds.areIn(pause.name()))
+        .forEach(pause -> lines.add("- " + pause.inWords().in(messages.language())));
+    board.freezes().stream()
+        .map(Signed::body)
+        .forEach(
+            one ->
+                lines.add(messages.text("freeze", one.name(), one.person().name(), one.reason())));
+    Workflow.setCurrentDetails(
+        lines.isEmpty() ? messages.text("nothing") : String.join("\n", lines));
+  }
+
+  @Override
+  public void checkTurn(Signed<SwitchRecord> signed) {
+    allowed(
+        () -> {
+          SwitchRecord order = verifier.verify(signed);
+          if (told(order.clickId(), order.person()).isEmpty()) {
+            board.check(order);
+          }
+        });
+  }
+
+  @Override
+  public Answer turn(Signed<SwitchRecord> signed) {
+    SwitchRecord order = signed.body();
+    Optional<String> before = told(order.clickId(), order.person());
+    if (before.isPresent()) {
+      return new Answer(false, before.get());
+    }
+    // Another order may have counted since the validator looked.
+    allowed(() -> board.check(order));
+    board = board.with(signed);
+    Optional<Pause> still = board.pause(order.scope(), order.name());
+    if (still.isEmpty()) {
+      liftedAt = board.revision();
+      tell = true;
+    }
+    if (order.scope() == SwitchScope.RUN) {
+      forRuns.add(signed);
+    }
+    String message = message(order, still.isPresent());
+    return counted(order.clickId(), order.person(), message);
+  }
+
+  private Optional<String> told(String click, Person person) {
+    return told.stream().filter(one -> one.to(click, person)).map(Told::message).findFirst();
+  }
+
+  private Answer counted(String click, Person person, String message) {
+    told.add(new Told(click, person.name(), message));
+    if (told.size() > CLICKS) {
+      told.removeFirst();
+    }
+    show();
+    return new Answer(true, message);
+  }
+
+  @Override
+  public void checkFreeze(Signed<FreezeRecord> signed) {
+    allowed(
+        () -> {
+          FreezeRecord order = verifier.verify(signed);
+          if (told(order.clickId(), order.person()).isEmpty()) {
+            board.check(order, now());
+          }
+        });
+  }
+
+  @Override
+  public Answer freeze(Signed<FreezeRecord> signed) {
+    FreezeRecord order = signed.body();
+    Optional<String> before = told(order.clickId(), order.person());
+    if (before.isPresent()) {
+      return new Answer(false, before.get());
+    }
+    allowed(() -> board.check(order, now()));
+    board = board.withFreeze(signed, now());
+    if (!order.declared()) {
+      liftedAt = board.revision();
+      tell = true;
+    }
+    return counted(
+        order.clickId(),
+        order.person(),
+        order.declared()
+            ? "Freeze " + order.name() + " is declared: after 5 s at most it holds changes there."
+            : "Freeze " + order.name() + " is lifted.");
+  }
+
+  private static String message(SwitchRecord order, boolean still) {
+    String what =
+        order.scope() == SwitchScope.EVERYTHING
+            ? "Everything"
+            : (order.scope() == SwitchScope.RUN ? "Run " : "Target ") + order.name();
+    if (order.paused()) {
+      return what
+          + " is paused: after 5 s at most nothing new is changed. A change that is on its way"
+          + " comes to its end, or stops where it can go on.";
+    }
+    return still
+        ? "Counted. It stays paused until a second person resumes everything as well."
+        : what + " goes on.";
+  }
+
+  @Override
+  public Answer restored(Restore restore) {
+    board = board.recovered(restore.beyond(), restore.incomplete(), now());
+    show();
+    return new Answer(true, "");
+  }
+
+  @Override
+  public void await(SwitchWait wait) {
+    if (!waiting.contains(wait.run())) {
+      waiting.add(wait.run());
+    }
+    if (liftedAt > wait.revision()) {
+      tell = true;
+    }
+  }
+
+  @Override
+  public Switchboard board() {
+    return board;
+  }
+}

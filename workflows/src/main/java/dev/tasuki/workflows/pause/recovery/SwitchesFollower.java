@@ -1,0 +1,140 @@
+package dev.tasuki.workflows.pause.recovery;
+
+import dev.tasuki.runs.pause.OrderReplay;
+import dev.tasuki.runs.pause.Switchboard;
+import dev.tasuki.runs.pause.SwitchboardCopies;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.workflows.pause.SwitchesWorkflow.Restore;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the board for a worker, and keeps a copy of each revision outside Temporal. The first time,
+ * and whenever the board has gone back, it sends the workflow the orders that it lacks. So a
+ * database that was restored from a backup loses no pause and no freeze.
+ */
+public final class SwitchesFollower {
+  private static final Logger LOG = LoggerFactory.getLogger(SwitchesFollower.class);
+
+  /** A journal that could not be read is tried again after this. */
+  private static final Duration RETRY = Duration.ofMinutes(1);
+
+  /** The workflow may drop a freeze this long before its end by the worker's clock. */
+  private static final Duration CLOCKS = Duration.ofMinutes(1);
+
+  /** {@code worker.restored-at} stays in the file for weeks; only so long it is new. */
+  private static final Duration RECENT = Duration.ofDays(1);
+
+  private final SwitchesRecovery recovery;
+  private final SwitchesClient temporal;
+  private final SwitchboardCopies copies;
+  private final RevisionMarks marks;
+  private final Optional<Instant> restoredAt;
+  private final InstantSource clock;
+
+  private Optional<Switchboard> last = Optional.empty();
+  private Optional<Switchboard> copied = Optional.empty();
+
+  /** When the journal is next compared with the board; empty once it has been. */
+  private Optional<Instant> compareAt = Optional.of(Instant.MIN);
+
+  SwitchesFollower(
+      SwitchesRecovery recovery,
+      SwitchesClient temporal,
+      SwitchboardCopies copies,
+      RevisionMarks marks,
+      Optional<Instant> restoredAt,
+      InstantSource clock) {
+    this.recovery = recovery;
+    this.temporal = temporal;
+    this.copies = copies;
+    this.marks = marks;
+    this.restoredAt = restoredAt;
+    this.clock = clock;
+  }
+
+  /** The board as it is now, or a little later. Throws what Temporal's client throws. */
+  public synchronized Switchboard read() {
+    Switchboard board = temporal.board(recovery.open());
+    if (wentBack(board) || compareAt.filter(clock.instant()::isAfter).isPresent()) {
+      board = catchUp();
+    }
+    // A copy would hide an earlier one that could not be read.
+    if (compareAt.isEmpty() && !copied.equals(Optional.of(board))) {
+      copies.keep(board);
+      copied = Optional.of(board);
+    }
+    if (!last.equals(Optional.of(board))) {
+      mark(board);
+      last = Optional.of(board);
+    }
+    return board;
+  }
+
+  private boolean wentBack(Switchboard board) {
+    return last.filter(known -> !known.equals(board))
+        .filter(known -> known.revision() > board.revision() || lacksStops(board, known))
+        .isPresent();
+  }
+
+  private boolean lacksStops(Switchboard board, Switchboard known) {
+    return lacking(board, known).stream().anyMatch(OrderReplay::stops)
+        || (known.lost() && known.begun().isAfter(board.begun()));
+  }
+
+  private List<Signed<?>> lacking(Switchboard board, Switchboard known) {
+    return OrderReplay.catchUp(board, known, clock.instant().plus(CLOCKS)).counted();
+  }
+
+  private Switchboard catchUp() {
+    // Before the board is read, so that what other workers keep meanwhile is not ahead of it.
+    KeptBoard kept = KeptBoard.read(copies, marks, last);
+    Switchboard found = temporal.board();
+    Instant now = clock.instant();
+    boolean older =
+        kept.revision().map(known -> known > found.revision()).orElseGet(() -> restored(found));
+    // Orders alone, as earlier releases wrote them, do not say that a running board lacks any.
+    if (older || kept.revision().isPresent()) {
+      lacking(found, kept.rebuilt(now)).forEach(temporal::resend);
+      last.ifPresent(mine -> lacking(temporal.board(), mine).forEach(temporal::resend));
+    }
+    Switchboard caughtUp = temporal.board();
+    boolean unknown =
+        (older && !kept.complete())
+            || Stream.concat(kept.copy().board().stream(), last.stream())
+                .anyMatch(known -> lacksStops(caughtUp, known));
+    if (older || unknown) {
+      LOG.warn("the record of pauses and freezes in Temporal was older than what was in force");
+      temporal.restored(new Restore(kept.revision().orElse(0), unknown));
+    }
+    kept.unread().ifPresent(e -> LOG.warn("{}: {}", e.error().id(), e.getMessage()));
+    compareAt = kept.unread().map(_ -> now.plus(RETRY));
+    copied = kept.copy().board();
+    return older || unknown ? temporal.board() : caughtUp;
+  }
+
+  /** Where nothing else can tell: the operator says that the database was restored. */
+  private boolean restored(Switchboard board) {
+    Instant now = clock.instant();
+    return restoredAt
+        .filter(at -> at.isAfter(board.begun()) && !at.isAfter(now) && at.plus(RECENT).isAfter(now))
+        .isPresent();
+  }
+
+  private void mark(Switchboard board) {
+    try {
+      marks.add(board.revision());
+    } catch (IOException e) {
+      // Health names a payload store that cannot be written; stops must work meanwhile.
+      LOG.warn(
+          "the payload store did not take the revision of pauses and freezes: {}", e.toString());
+    }
+  }
+}

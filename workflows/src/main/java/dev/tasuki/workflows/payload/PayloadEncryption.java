@@ -1,0 +1,93 @@
+package dev.tasuki.workflows.payload;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.signature.HistoryKey;
+import dev.tasuki.runs.signature.HistoryKeys;
+import dev.tasuki.values.message.ShortText;
+import io.temporal.api.common.v1.Payload;
+import io.temporal.common.converter.DataConverterException;
+import io.temporal.workflow.unsafe.WorkflowUnsafe;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+
+/**
+ * Encrypts a value together with its metadata, where {@code keys.history} says so.
+ *
+ * @param keys absent where none are configured: what is encrypted then has to wait
+ * @param unknown is told the name of each key that a value needs and that is not among them
+ */
+public record PayloadEncryption(Optional<HistoryKeys> keys, Consumer<String> unknown) {
+  private static final String ENCODING = "binary/tasuki-encrypted";
+  private static final String KEY = "tasuki-key";
+
+  /** Where nobody is to be told of unknown keys. */
+  public PayloadEncryption(Optional<HistoryKeys> keys) {
+    this(keys, _ -> {});
+  }
+
+  public static boolean isEncrypted(Payload payload) {
+    return StoredPayload.encodingOf(payload).equals(ENCODING);
+  }
+
+  /** For Temporal. */
+  public Payload encrypted(Payload value) {
+    return encryptedBy(HistoryKey::encrypt, value);
+  }
+
+  /** A replay writes each value again, and must not fill the store by it. */
+  Payload forStore(Payload value) {
+    return encryptedBy(HistoryKey::encryptRepeatably, value);
+  }
+
+  private Payload encryptedBy(BiFunction<HistoryKey, byte[], byte[]> how, Payload value) {
+    if (keys.filter(HistoryKeys::encrypt).isEmpty()) {
+      return value;
+    }
+    HistoryKey key = keys.get().current();
+    byte[] data = WorkflowUnsafe.deadlockDetectorOff(() -> how.apply(key, value.toByteArray()));
+    return Payload.newBuilder()
+        .putMetadata("encoding", ByteString.copyFromUtf8(ENCODING))
+        .putMetadata(KEY, ByteString.copyFromUtf8(key.name()))
+        .setData(ByteString.copyFrom(data))
+        .build();
+  }
+
+  Payload decrypted(Payload payload) {
+    if (!isEncrypted(payload)) {
+      return payload;
+    }
+    HistoryKey key = key(payload.getMetadataOrDefault(KEY, ByteString.EMPTY).toStringUtf8());
+    Optional<byte[]> plain =
+        WorkflowUnsafe.deadlockDetectorOff(() -> key.decrypt(payload.getData().toByteArray()));
+    try {
+      return Payload.parseFrom(
+          plain.orElseThrow(() -> new DataConverterException("damaged ciphertext")));
+    } catch (InvalidProtocolBufferException e) {
+      throw new DataConverterException(e);
+    }
+  }
+
+  /**
+   * The key that a value names. Without it a workflow waits: if it refused the value, it would
+   * decide otherwise than on a worker that has the key.
+   *
+   * @throws RunbookException {@code PAYLOAD_UNREACHABLE}
+   */
+  public HistoryKey key(String name) {
+    Optional<HistoryKey> key = keys.flatMap(all -> all.named(name));
+    if (key.isPresent()) {
+      return key.get();
+    }
+    String shown = ShortText.of(name.replaceAll("[^ -~]", "?"), 80);
+    unknown.accept(shown);
+    throw ClaimCheck.outage(
+        new RunbookException(
+            RunbookError.PAYLOAD_UNREACHABLE,
+            "a value needs the history key \"%s\", which is not known here; give starters and workers the same keys.history in tasuki.yml"
+                .formatted(shown)));
+  }
+}

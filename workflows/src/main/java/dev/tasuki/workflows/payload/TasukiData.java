@@ -1,0 +1,84 @@
+package dev.tasuki.workflows.payload;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.json.Json;
+import io.temporal.api.common.v1.Payload;
+import io.temporal.common.converter.CodecDataConverter;
+import io.temporal.common.converter.DataConverter;
+import io.temporal.common.converter.DefaultDataConverter;
+import io.temporal.common.converter.JacksonJsonPayloadConverter;
+import io.temporal.payload.codec.PayloadCodec;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The data converter that every client and worker uses, so that histories replay everywhere. */
+public final class TasukiData {
+  /** Of large values, what is kept in memory: a workflow that is replayed asks for each again. */
+  private static final long RECENT_BYTES = 32L * 1024 * 1024;
+
+  private TasukiData() {}
+
+  /**
+   * Where large values go to a store, and only references to them to Temporal.
+   *
+   * @param store the same for starters and workers; absent where none is configured
+   */
+  public static DataConverter converter(Optional<PayloadStore> store) {
+    return converter(store, RECENT_BYTES);
+  }
+
+  /**
+   * The same for a process without history keys.
+   *
+   * @param unknownKeys is told the name of the key of each encrypted value that it meets
+   */
+  public static DataConverter converter(
+      Optional<PayloadStore> store, Consumer<String> unknownKeys) {
+    return new CodecDataConverter(
+        json(), List.of(storing(store, new PayloadEncryption(Optional.empty(), unknownKeys))));
+  }
+
+  static DataConverter converter(Optional<PayloadStore> store, long recentBytes) {
+    return new CodecDataConverter(
+        json(),
+        List.of(new ClaimCheck(store, recentBytes, new PayloadEncryption(Optional.empty()))));
+  }
+
+  /** Where there is no store: what a store would have to give fails clearly. */
+  public static DataConverter converter() {
+    return converter(Optional.empty());
+  }
+
+  /** Whether a value is encrypted, or stands for one in the store. */
+  public static boolean isHidden(Payload value) {
+    return PayloadEncryption.isEncrypted(value)
+        || StoredPayload.encodingOf(value).equals(StoredPayload.ENCODING);
+  }
+
+  /** The first half of a converter: between values and JSON. */
+  public static DataConverter json() {
+    return DefaultDataConverter.newDefaultInstance()
+        .withPayloadConverterOverrides(new ViewsWhole(Json.mapper()));
+  }
+
+  /** The second half: stores large values, and reads what is stored or encrypted. */
+  public static PayloadCodec storing(Optional<PayloadStore> store, PayloadEncryption encryption) {
+    return new ClaimCheck(store, RECENT_BYTES, encryption);
+  }
+
+  /** What a query answers stands in no history, and would fill a store with each look at it. */
+  private static final class ViewsWhole extends JacksonJsonPayloadConverter {
+    private ViewsWhole(ObjectMapper mapper) {
+      super(mapper);
+    }
+
+    @Override
+    public Optional<Payload> toData(Object value) {
+      Optional<Payload> data = super.toData(value);
+      return value instanceof RunView ? data.map(ClaimCheck::whole) : data;
+    }
+  }
+}

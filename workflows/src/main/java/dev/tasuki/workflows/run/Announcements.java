@@ -1,0 +1,287 @@
+package dev.tasuki.workflows.run;
+
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.Announced;
+import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.view.ChatNotes;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.workflows.incident.IncidentWorkflow;
+import dev.tasuki.workflows.interpreter.Interpreter;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.run.memo.WaitingMemo;
+import dev.tasuki.workflows.run.slack.FinalUpdateWorkflow;
+import io.temporal.api.enums.v1.ParentClosePolicy;
+import io.temporal.failure.ActivityFailure;
+import io.temporal.failure.ApplicationFailure;
+import io.temporal.workflow.Async;
+import io.temporal.workflow.ChildWorkflowOptions;
+import io.temporal.workflow.ChildWorkflowStub;
+import io.temporal.workflow.Promise;
+import io.temporal.workflow.TimerOptions;
+import io.temporal.workflow.Workflow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+
+/**
+ * Keeps the run's messages to users up to date beside the run: one sending at a time, at most one
+ * in three seconds unless users are needed, always the latest view. What goes wrong here never
+ * hurts the run.
+ */
+final class Announcements {
+  /** Histories of earlier builds start no workflow for it. */
+  private static final String LAST_NEWS = "tasuki-last-news";
+
+  /** After which users are told again what they could not be told, at first and at most. */
+  private static final Duration AGAIN = Duration.ofSeconds(30);
+
+  private static final Duration LONGEST_AGAIN = Duration.ofMinutes(10);
+  private static final TimerOptions MISSED =
+      TimerOptions.newBuilder().setSummary("posts the status again").build();
+
+  private final Interpreter interpreter;
+  private final RunReference reference;
+  private final Supplier<RunView> view;
+  private final boolean wanted;
+  private final Optional<Occasion> occasion;
+  private final WaitingMemo waiting;
+  private SortedMap<String, String> messages;
+  private Optional<RunView> sent = Optional.empty();
+  private boolean changed;
+  private Optional<Promise<Void>> loop = Optional.empty();
+  private boolean ending;
+
+  /** Since when users have not been told how it stands. */
+  private Optional<Instant> untold = Optional.empty();
+
+  private final HeldReminders reminders = new HeldReminders(this::remind);
+  private final AnnouncementPause pause = new AnnouncementPause();
+  private Duration again = AGAIN;
+  private boolean comesAgain;
+
+  /** Since when something is unsent, also where it only waits for its turn. */
+  private Optional<Instant> behind = Optional.empty();
+
+  /** No announcement has failed since all was sent, so that no message is there unknown. */
+  private boolean complete = true;
+
+  private Optional<Instant> turn = Optional.empty();
+
+  /**
+   * Nothing is sent before {@link #begin}.
+   *
+   * @param view made only when something is about to be sent: it grows with the run
+   * @param messages those that an execution before this one has sent
+   * @param waiting is told what users could not be told
+   */
+  Announcements(
+      Interpreter interpreter,
+      RunReference reference,
+      Supplier<RunView> view,
+      boolean wanted,
+      Optional<Occasion> occasion,
+      SortedMap<String, String> messages,
+      WaitingMemo waiting) {
+    this.interpreter = interpreter;
+    this.reference = reference;
+    this.view = view;
+    this.wanted = wanted;
+    this.occasion = occasion;
+    this.messages = messages;
+    this.waiting = waiting;
+  }
+
+  boolean wanted() {
+    return wanted;
+  }
+
+  void begin() {
+    ending = false;
+    if (wanted) {
+      loop = Optional.of(Async.procedure(this::keepUpToDate));
+    }
+  }
+
+  /** Something may have changed. */
+  void changed(RunView now) {
+    changed = true;
+    pause.changed(now);
+  }
+
+  /** Comes to rest, so that the next execution can go on with these messages. */
+  SortedMap<String, String> handOver() {
+    ending = true;
+    loop.ifPresent(Promise::get);
+    return messages;
+  }
+
+  /** Sends how it ended; takes a minute at most. */
+  void end() {
+    var _ = handOver();
+    if (wanted) {
+      var _ = send();
+      if (behind.isPresent()
+          && Workflow.getVersion(LAST_NEWS, Workflow.DEFAULT_VERSION, 1)
+              != Workflow.DEFAULT_VERSION) {
+        leaveLastNews();
+      }
+    }
+  }
+
+  /** The view for whoever asks, with a note while Slack is behind. */
+  RunView noted(RunView shown) {
+    return untold
+        .or(() -> behind.filter(_ -> ending))
+        .map(since -> ChatNotes.behind(shown, since))
+        .orElse(shown);
+  }
+
+  /** The run closes, and its parent goes on, without waiting for Slack. */
+  private void leaveLastNews() {
+    ChildWorkflowStub child =
+        Workflow.newUntypedChildWorkflowStub(
+            FinalUpdateWorkflow.TYPE,
+            ChildWorkflowOptions.newBuilder()
+                .setWorkflowId(FinalUpdateWorkflow.idOf(reference.firstRunId()))
+                .setMemo(IncidentWorkflow.memoOf(occasion.flatMap(Occasion::restrictedTo)))
+                .setParentClosePolicy(ParentClosePolicy.PARENT_CLOSE_POLICY_ABANDON)
+                .build());
+    var _ = child.executeAsync(Void.class, announcement(view.get())).exceptionally(_ -> null);
+    RuntimeException failure = child.getExecution().getFailure();
+    if (failure != null) {
+      interpreter.note(ChatNotes.failed(String.valueOf(failure.getMessage())));
+    }
+  }
+
+  /** Another execution of the run, as before a reset, may have posted more. */
+  private Announcement announcement(RunView now) {
+    return reminders
+        .announcement(now, reference, messages)
+        .on(occasion)
+        .knowing(
+            messages, complete && Workflow.getInfo().getRunId().equals(reference.firstRunId()));
+  }
+
+  private void waitForTurn(Instant began, Duration after) {
+    behind = behind.or(() -> Optional.of(began));
+    Instant due = Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(after);
+    if (ending || turn.filter(at -> at.isBefore(due.plus(AnnouncementPause.LENGTH))).isPresent()) {
+      return;
+    }
+    if (untold.isEmpty() && due.isAfter(behind.orElse(began).plus(AGAIN))) {
+      untold = behind;
+      waiting.untold(untold);
+    }
+    turn = Optional.of(due);
+    var _ =
+        Workflow.newTimer(after, MISSED)
+            .thenApply(
+                _ -> {
+                  turn = turn.filter(at -> !at.equals(due));
+                  behind.ifPresent(_ -> remind());
+                  return changed;
+                });
+  }
+
+  private void keepUpToDate() {
+    while (true) {
+      Workflow.await(() -> ending || changed);
+      if (ending) {
+        return;
+      }
+      if (send()) {
+        pause();
+      }
+    }
+  }
+
+  private void pause() {
+    if (interpreter.memory().follows(RuleChange.REQUESTS_ARE_ANNOUNCED_AT_ONCE)) {
+      pause.await(() -> ending);
+    } else {
+      pause.awaitWhole();
+    }
+  }
+
+  /** Whether there was something new to tell. */
+  private boolean send() {
+    changed = false;
+    RunView now = view.get();
+    pause.announced(now);
+    RunView compared = now.withAnswers(List.of());
+    if (sent.equals(Optional.of(compared))) {
+      return false;
+    }
+    sent = Optional.of(compared);
+    Instant began = Instant.ofEpochMilli(Workflow.currentTimeMillis());
+    try {
+      Announced announced =
+          Workflow.newUntypedActivityStub(ActivityPolicies.announcing())
+              .execute(ActivityNames.ANNOUNCE, Announced.class, announcement(now));
+      messages = announced.messages();
+      complete = announced.complete();
+      announced.later().ifPresentOrElse(later -> waitForTurn(began, later.after()), this::told);
+    } catch (ActivityFailure e) {
+      interpreter.note(ChatNotes.failed(why(e)));
+      complete = false;
+      behind = behind.or(() -> Optional.of(began));
+      missed(began);
+    }
+    if (!ending) {
+      reminders.wait(now);
+    }
+    return true;
+  }
+
+  /** The same is told again, since time has passed. */
+  private void remind() {
+    sent = Optional.empty();
+    changed = true;
+  }
+
+  private void told() {
+    behind = Optional.empty();
+    if (untold.isPresent()) {
+      untold = Optional.empty();
+      again = AGAIN;
+      waiting.untold(untold);
+    }
+  }
+
+  /** Chat comes back without a word to the run, which may have nothing new to tell for hours. */
+  private void missed(Instant began) {
+    if (ending || !WaitingMemo.kept()) {
+      return;
+    }
+    if (untold.isEmpty()) {
+      untold = Optional.of(began);
+      waiting.untold(untold);
+    }
+    if (!comesAgain) {
+      comesAgain = true;
+      var _ = Workflow.newTimer(again, MISSED).thenApply(_ -> tellAgain());
+      again = again.multipliedBy(2);
+      again = again.compareTo(LONGEST_AGAIN) < 0 ? again : LONGEST_AGAIN;
+    }
+  }
+
+  private boolean tellAgain() {
+    comesAgain = false;
+    if (untold.isPresent()) {
+      sent = Optional.empty();
+      changed = true;
+    }
+    return changed;
+  }
+
+  private static String why(ActivityFailure failure) {
+    return failure.getCause() instanceof ApplicationFailure reported
+        ? reported.getType() + " " + reported.getOriginalMessage()
+        : "no answer in time";
+  }
+}

@@ -1,0 +1,86 @@
+package dev.tasuki.workflows.run;
+
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.interpreter.Interpreter;
+import dev.tasuki.workflows.interpreter.protocol.Event;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.run.memo.RunMemo;
+import io.temporal.workflow.ContinueAsNewOptions;
+import io.temporal.workflow.Workflow;
+import io.temporal.workflow.WorkflowInfo;
+import java.util.SortedMap;
+
+/** When a run goes on in a new execution, since its history has grown long, and with what. */
+final class Continuations {
+  /**
+   * Events after which it goes on even if that has to wait for another run; Temporal ends a run by
+   * force at 51,200.
+   */
+  private static final long FULL = 20_000;
+
+  /** The same for a history of few and large events; Temporal ends a run by force at 50 MiB. */
+  private static final long FULL_BYTES = 20L << 20;
+
+  /** Characters of a state record that travel without a payload store, which not everybody has. */
+  private static final int LIGHT = 1_000_000;
+
+  /** Events until a record that was too heavy is weighed again. */
+  private static final long PATIENCE = 2_000;
+
+  private long ripe;
+  private boolean cancelled;
+
+  /** The SDK closes a cancelled run instead of letting it go on as new: its undo would be lost. */
+  void hear(Event event) {
+    cancelled |= event instanceof Event.CancelRequested;
+  }
+
+  /** Whether the run is to begin nothing more here; one that rests already is gone through with. */
+  boolean due(Interpreter interpreter) {
+    if (cancelled || interpreter.resting()) {
+      return !cancelled;
+    }
+    WorkflowInfo info = Workflow.getInfo();
+    return info.isContinueAsNewSuggested()
+        && due(
+            info.getHistoryLength(),
+            info.getHistorySize(),
+            interpreter.memory(),
+            interpreter.awaitsChildren());
+  }
+
+  /** Whether it goes on now, once Temporal has suggested it. */
+  boolean due(long events, long historyBytes, RunMemory memory, boolean awaitsChildren) {
+    if (historyBytes >= FULL_BYTES && memory.follows(RuleChange.LARGE_HISTORY_IS_FULL)) {
+      return true;
+    }
+    boolean full = events >= FULL;
+    if (events < ripe || (awaitsChildren && !full)) {
+      return false;
+    }
+    if (!full && Json.write(memory).length() > LIGHT) {
+      ripe = events + PATIENCE;
+      return false;
+    }
+    return true;
+  }
+
+  /** Ends this execution; nothing after it runs. */
+  static void goOn(RunInput input, Interpreter interpreter, SortedMap<String, String> messages) {
+    Workflow.continueAsNew(
+        ContinueAsNewOptions.newBuilder()
+            .setTypedSearchAttributes(
+                input
+                    .tags()
+                    .map(
+                        tags ->
+                            tags.following(interpreter.memory())
+                                .attributes(interpreter.view().state()))
+                    .orElseGet(Workflow::getTypedSearchAttributes))
+            .setMemo(RunMemo.of(input.start().body()))
+            .build(),
+        input.goingOn(
+            new Carried(interpreter.memory(), Lineages.forNext(interpreter.lineage()), messages)));
+  }
+}

@@ -1,0 +1,167 @@
+package dev.tasuki.workflows.run;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.FailureDetails;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import io.temporal.common.converter.DataConverterException;
+import io.temporal.common.converter.Values;
+import io.temporal.failure.ActivityFailure;
+import io.temporal.failure.ApplicationFailure;
+import io.temporal.failure.CanceledFailure;
+import io.temporal.failure.TimeoutFailure;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Reads what Temporal tells of a failed activity. */
+final class Failures {
+  private Failures() {}
+
+  static CallFailure of(RuntimeException thrown) {
+    if (thrown instanceof DataConverterException) {
+      return new CallFailure(
+          RunbookError.OUTCOME_UNKNOWN,
+          Text.of("answered-with-something"),
+          false,
+          true,
+          Optional.empty(),
+          Optional.empty());
+    }
+    if (!(thrown instanceof ActivityFailure failure)) {
+      // Cancelled before the server heard of it.
+      return new CallFailure(
+          RunbookError.CANCELLED,
+          Text.of("cancelled-before-handed"),
+          true,
+          false,
+          Optional.empty(),
+          Optional.empty());
+    }
+    boolean neverStarted = failure.getStartedEventId() == 0;
+    return switch (failure.getCause()) {
+      case ApplicationFailure reported ->
+          new CallFailure(
+              code(reported.getType()),
+              message(reported),
+              false,
+              false,
+              Optional.ofNullable(reported.getNextRetryDelay()),
+              noted(reported),
+              details(reported).flatMap(FailureDetails::reset),
+              details(reported).flatMap(FailureDetails::standstill),
+              said(reported).filter(FailureDetails::untouched).isPresent());
+      case CanceledFailure _ ->
+          new CallFailure(
+              RunbookError.CANCELLED,
+              Text.of(neverStarted ? "stopped-when-asked" : "stopped-temporal-not"),
+              neverStarted,
+              !neverStarted,
+              Optional.empty(),
+              Optional.empty());
+      // It has no proof, and the handler may still be at work.
+      case DataConverterException unproven ->
+          new CallFailure(
+              RunbookError.OUTCOME_UNKNOWN,
+              Text.unkeyed(String.valueOf(unproven.getMessage())),
+              false,
+              true,
+              Optional.empty(),
+              Optional.empty());
+      case TimeoutFailure timeout -> timedOut(timeout, neverStarted);
+      case null, default ->
+          new CallFailure(
+              RunbookError.OUTCOME_UNKNOWN,
+              Text.of("ended-way-temporal"),
+              neverStarted,
+              !neverStarted,
+              Optional.empty(),
+              Optional.empty());
+    };
+  }
+
+  /** Of a read that failed for good inside the activity of an earlier one. */
+  static CallFailure of(FailureDetails reported) {
+    return CallFailure.refused(code(reported.code()), reported.messageText());
+  }
+
+  private static CallFailure timedOut(TimeoutFailure timeout, boolean neverStarted) {
+    // A read that Temporal repeated in vain tells by its cause what was wrong each time.
+    if (timeout.getCause() instanceof ApplicationFailure last) {
+      return new CallFailure(
+          code(last.getType()),
+          message(last),
+          false,
+          true,
+          Optional.empty(),
+          hint(timeout.getLastHeartbeatDetails()));
+    }
+    return new CallFailure(
+        neverStarted ? RunbookError.NO_WORKER : RunbookError.OUTCOME_UNKNOWN,
+        neverStarted
+            ? Text.of("no-worker-took-time")
+            : Text.of("run.no-answer-came", timeout.getTimeoutType()),
+        neverStarted,
+        !neverStarted,
+        Optional.empty(),
+        hint(timeout.getLastHeartbeatDetails()));
+  }
+
+  private static Text message(ApplicationFailure reported) {
+    return Text.beside(
+        String.valueOf(reported.getOriginalMessage()),
+        said(reported).map(FailureDetails::messageText).orElse(null));
+  }
+
+  /** Only of what rests on them. */
+  private static Optional<FailureDetails> details(ApplicationFailure reported) {
+    RunbookError code = code(reported.getType());
+    boolean wanted =
+        code == RunbookError.RUN_RESET
+            || code == RunbookError.PAUSED
+            || code == RunbookError.FROZEN;
+    return wanted
+        ? Optional.of(reported.getDetails().get(0, FailureDetails.class))
+        : Optional.empty();
+  }
+
+  /** A handler that lives to tell of its lost request tells too what it had noted before. */
+  private static Optional<SortedMap<String, Object>> noted(ApplicationFailure reported) {
+    return said(reported).map(FailureDetails::noted).filter(noted -> !noted.isEmpty());
+  }
+
+  private static Optional<FailureDetails> said(ApplicationFailure reported) {
+    try {
+      return reported.getDetails().getSize() == 0
+          ? Optional.empty()
+          : Optional.of(reported.getDetails().get(0, FailureDetails.class));
+    } catch (DataConverterException e) {
+      // As below; whoever fails an activity by hand gives what details they like.
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<SortedMap<String, Object>> hint(Values details) {
+    try {
+      Object hint = details.getSize() == 0 ? "" : details.get(0, Object.class);
+      if (!(hint instanceof Map<?, ?> entries)) {
+        return Optional.empty();
+      }
+      SortedMap<String, Object> sorted = new TreeMap<>();
+      entries.forEach((key, value) -> sorted.put(String.valueOf(key), value));
+      return Optional.of(sorted);
+    } catch (DataConverterException e) {
+      // A hint is never proof; one that cannot be read is none.
+      return Optional.empty();
+    }
+  }
+
+  private static RunbookError code(String type) {
+    return Arrays.stream(RunbookError.values())
+        .filter(error -> error.id().equals(type))
+        .findFirst()
+        .orElse(RunbookError.INTERNAL_ERROR);
+  }
+}

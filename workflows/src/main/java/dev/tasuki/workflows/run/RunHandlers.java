@@ -1,0 +1,208 @@
+package dev.tasuki.workflows.run;
+
+import static dev.tasuki.workflows.handler.InWorkflow.allowed;
+import static dev.tasuki.workflows.handler.InWorkflow.now;
+
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.LiveLine;
+import dev.tasuki.protocol.lock.LockUpdate;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.AnswerRecord;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.runs.signed.TakeRecord;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.Interpreter;
+import dev.tasuki.workflows.interpreter.protocol.Event;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Where a run hears users and other workflows. An object of its own: a workflow that is a listener
+ * itself would lose handlers.
+ *
+ * <p>Validators alone check what users send, directly before its handler: a replay runs every
+ * handler again, and what counted once counts for ever, whatever is checked by then. Signals have
+ * no validator, so that their checks are repeated.
+ */
+final class RunHandlers implements RunOperations {
+  private final Supplier<Interpreter> run;
+  private final Signatures signatures;
+  private final RunJournal journal;
+  private final LiveLines lines;
+  private final UnaryOperator<RunView> noted;
+  private final Consumer<Event> inbox;
+  private final Consumer<List<RunOrder>> heard;
+
+  /**
+   * The handlers of a run.
+   *
+   * @param run throws the reason where the run could not begin
+   * @param inbox takes what is handled in the run's own time
+   * @param heard takes what follows of what a person said
+   */
+  RunHandlers(
+      Supplier<Interpreter> run,
+      Signatures signatures,
+      RunJournal journal,
+      LiveLines lines,
+      UnaryOperator<RunView> noted,
+      Consumer<Event> inbox,
+      Consumer<List<RunOrder>> heard) {
+    this.run = run;
+    this.signatures = signatures;
+    this.journal = journal;
+    this.lines = lines;
+    this.noted = noted;
+    this.inbox = inbox;
+    this.heard = heard;
+  }
+
+  @Override
+  public Answer decide(Signed<DecisionRecord> decision) {
+    DecisionRecord body = decision.body();
+    return counted(body.clickId(), body.person(), decision, new Event.Decided(decision));
+  }
+
+  @Override
+  public void checkDecision(Signed<DecisionRecord> decision) {
+    Interpreter interpreter = run.get();
+    allowed(() -> interpreter.check(signatures.verified(decision), now()));
+  }
+
+  @Override
+  public void decideLater(Signed<DecisionRecord> decision) {
+    DecisionRecord body = decision.body();
+    Interpreter interpreter = run.get();
+    String why = signatures.recorded(decision);
+    why = why.isEmpty() ? why : RunbookError.SIGNATURE_REFUSED.id() + ": " + why;
+    if (why.isEmpty()) {
+      try {
+        interpreter.checkLate(body, now());
+        if (interpreter.told(body.clickId(), body.person()).isEmpty()) {
+          journal.counts(decision, body.clickId());
+        }
+        heard.accept(interpreter.handle(new Event.Decided(decision), now()));
+        return;
+      } catch (RunbookException e) {
+        why = e.error().id() + ": " + e.getMessage();
+        journal.uncounted(body, why);
+      }
+    }
+
+    interpreter.note(Text.of("decision-name-sent", body.person().name(), Text.unkeyed(why)));
+    heard.accept(List.of());
+  }
+
+  @Override
+  public Answer command(Signed<CommandRecord> command) {
+    CommandRecord body = command.body();
+    return counted(body.clickId(), body.person(), command, new Event.Commanded(command));
+  }
+
+  @Override
+  public void checkCommand(Signed<CommandRecord> command) {
+    Interpreter interpreter = run.get();
+    allowed(
+        () -> {
+          CommandRecord body = signatures.verified(command);
+          interpreter.check(body);
+          interpreter.checkInputs(body, StandardCatalogue.get());
+        });
+  }
+
+  @Override
+  public Answer answer(Signed<AnswerRecord> answer) {
+    AnswerRecord body = answer.body();
+    return counted(body.clickId(), body.person(), answer, new Event.FormAnswered(answer));
+  }
+
+  @Override
+  public void checkAnswer(Signed<AnswerRecord> answer) {
+    Interpreter interpreter = run.get();
+    allowed(() -> interpreter.check(signatures.verified(answer), now()));
+  }
+
+  /** A click that has been counted is told the same again. */
+  private Answer counted(String clickId, Person person, Signed<?> order, Event event) {
+    Interpreter interpreter = run.get();
+    Optional<String> told = interpreter.told(clickId, person);
+    if (told.isPresent()) {
+      return new Answer(false, told.get());
+    }
+    journal.counts(order, clickId);
+    heard.accept(interpreter.handle(event, now()));
+    return new Answer(true, interpreter.told(clickId, person).orElse(""));
+  }
+
+  @Override
+  public void liveLine(LiveLine said) {
+    lines.add(said);
+  }
+
+  @Override
+  public void lockNews(LockUpdate news) {
+    inbox.accept(new Event.LockTold(news));
+  }
+
+  @Override
+  public Answer giveUpLock(Signed<TakeRecord> take) {
+    TakeRecord body = take.body();
+    return counted(body.clickId(), body.person(), take, new Event.LockTaken(take));
+  }
+
+  @Override
+  public void checkGiveUpLock(Signed<TakeRecord> take) {
+    Interpreter interpreter = run.get();
+    allowed(() -> interpreter.check(signatures.verified(take)));
+  }
+
+  @Override
+  public void switchLifted() {
+    inbox.accept(new Event.SwitchLifted());
+  }
+
+  @Override
+  public void switched(Signed<SwitchRecord> order) {
+    Interpreter interpreter = run.get();
+    String why = signatures.recorded(order);
+    why = why.isEmpty() ? why : RunbookError.SIGNATURE_REFUSED.id() + ": " + why;
+    if (why.isEmpty()) {
+      try {
+        interpreter.check(order.body());
+        heard.accept(interpreter.handle(new Event.Switched(order), now()));
+        return;
+      } catch (RunbookException e) {
+        why = e.error().id() + ": " + e.getMessage();
+      }
+    }
+    interpreter.note(Text.of("order-pause-or", order.body().person().name(), Text.unkeyed(why)));
+    heard.accept(List.of());
+  }
+
+  @Override
+  public void alertResolved(Instant at) {
+    inbox.accept(new Event.AlertResolved(at));
+  }
+
+  @Override
+  public void leave(String reason) {
+    inbox.accept(new Event.LeaveRequested(reason));
+  }
+
+  @Override
+  public RunView view() {
+    return noted.apply(lines.over(run.get().view()));
+  }
+}

@@ -1,0 +1,34 @@
+package dev.tasuki.workflows.run;
+
+import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
+import java.util.Optional;
+
+/**
+ * The one input of every run.
+ *
+ * @param announce whether the run's messages are kept up to date in Slack
+ * @param parent of a child: where its parent comes from
+ * @param carried of a run that goes on in a new execution: what it remembers
+ * @param tags by what the run is found; absent where it has {@link RunAttributes} instead
+ */
+public record RunInput(
+    Signed<StartRecord> start,
+    PinnedRunbook runbook,
+    boolean announce,
+    Optional<Lineage> parent,
+    Optional<Carried> carried,
+    Optional<RunTags> tags) {
+  /** A run that no other one runs. */
+  public RunInput(
+      Signed<StartRecord> start, PinnedRunbook runbook, boolean announce, Optional<RunTags> tags) {
+    this(start, runbook, announce, Optional.empty(), Optional.empty(), tags);
+  }
+
+  /** The same run, in its next execution. */
+  RunInput goingOn(Carried with) {
+    return new RunInput(start, runbook, announce, parent, Optional.of(with), tags);
+  }
+}

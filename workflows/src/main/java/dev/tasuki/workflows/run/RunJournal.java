@@ -1,0 +1,154 @@
+package dev.tasuki.workflows.run;
+
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.protocol.journal.RunEntries;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.protocol.CallKind;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import io.temporal.workflow.Workflow;
+import io.temporal.workflow.unsafe.WorkflowUnsafe;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Writes what a run asks, counts and concludes, within the workflow task that does so. A task whose
+ * entries are not stored fails and is repeated. Nothing of it is in the history, so a journal can
+ * be switched on under open runs.
+ */
+final class RunJournal {
+  private final Journal journal;
+  private final Verifier keys;
+
+  /** Absent where there is no journal, or no run. */
+  private final Optional<Started.Fine> run;
+
+  private final List<Function<RunEntries, JournalEntry>> due = new ArrayList<>();
+  private final SortedSet<String> seen = new TreeSet<>();
+  private int evidenceSeen;
+
+  /** An error, so that no handler takes it for a failure of the run. */
+  private static final class NotStored extends Error {
+    private static final long serialVersionUID = 1L;
+
+    NotStored(RunbookException why) {
+      super(why.error().id() + ": " + why.getMessage(), why);
+    }
+  }
+
+  RunJournal(Journal journal, Verifier keys, Started started) {
+    this.journal = journal;
+    this.keys = keys;
+    this.run =
+        !journal.equals(Journal.NONE) && started instanceof Started.Fine fine
+            ? Optional.of(fine)
+            : Optional.empty();
+    // The execution before this one has written what is open.
+    run.filter(fine -> fine.input().carried().isPresent())
+        .ifPresent(fine -> notice(fine.interpreter().excerpt().view()));
+    due.clear();
+  }
+
+  void began(RunInput input) {
+    if (input.carried().isEmpty()) {
+      boolean child = Workflow.getInfo().getParentWorkflowId().isPresent();
+      due.add(
+          entries -> {
+            journal.attach(
+                input.start().body().definitionDigest(), () -> Json.write(input.runbook()));
+            return entries.start(input.start(), child);
+          });
+      write();
+    }
+  }
+
+  /** Directly before the run counts what a person said. */
+  void counts(Signed<?> order, String clickId) {
+    if (run.isPresent()) {
+      RunView view = run.get().interpreter().excerpt().view();
+      notice(view);
+      due.add(entries -> entries.counted(order, clickId, view.questions()));
+      write();
+    }
+  }
+
+  void uncounted(DecisionRecord decision, String why) {
+    due.add(entries -> entries.uncounted(decision, why));
+    write();
+  }
+
+  /** Written when the run is shown next. */
+  void failed(RunOrder.Call call, CallFailure failure) {
+    if (call.kind() == CallKind.CHANGE
+        && failure.unknown()
+        && call.input() instanceof ActionCall attempt) {
+      due.add(entries -> entries.lost(call.activity(), attempt, failure.message().english()));
+    }
+  }
+
+  void shown(RunView view) {
+    if (run.isPresent()) {
+      notice(view);
+    }
+    write();
+  }
+
+  private void notice(RunView view) {
+    view.evidence().stream()
+        .skip(evidenceSeen)
+        .forEach(it -> due.add(entries -> entries.evidence(it)));
+    evidenceSeen = view.evidence().size();
+    view.questions()
+        .forEach(
+            it ->
+                once(
+                    "question " + it.gate() + " " + it.revision(),
+                    entries -> entries.question(it)));
+    view.forms()
+        .forEach(
+            it -> once("form " + it.path() + " " + it.revision(), entries -> entries.form(it)));
+    view.held()
+        .forEach(
+            it -> once("hold " + it.path() + " " + it.revision(), entries -> entries.hold(it)));
+    if (view.state().ended()) {
+      once("end", entries -> entries.end(run.orElseThrow().interpreter().view()));
+    }
+  }
+
+  private void once(String key, Function<RunEntries, JournalEntry> entry) {
+    if (seen.add(key)) {
+      due.add(entry);
+    }
+  }
+
+  private void write() {
+    if (run.isPresent() && !due.isEmpty() && !WorkflowUnsafe.isReplaying()) {
+      RunEntries entries =
+          new RunEntries(
+              run.get().reference(),
+              Workflow.getInfo().getRunId(),
+              run.get().input().start().body().target().name(),
+              keys,
+              Instant.ofEpochMilli(Workflow.currentTimeMillis()));
+      try {
+        WorkflowUnsafe.deadlockDetectorOff(
+            () -> journal.append(due.stream().map(entry -> entry.apply(entries)).toList()));
+      } catch (RunbookException e) {
+        throw new NotStored(e);
+      }
+    }
+    due.clear();
+  }
+}

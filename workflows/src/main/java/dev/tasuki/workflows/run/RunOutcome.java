@@ -1,0 +1,33 @@
+package dev.tasuki.workflows.run;
+
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * How a run ended: the workflow's result.
+ *
+ * @param outputs name → value; empty unless the body reached its end
+ * @param left paths of the changes that could be taken back and were not
+ */
+public record RunOutcome(
+    RunState outcome,
+    String message,
+    SortedMap<String, Object> outputs,
+    List<String> left,
+    @Beside Text messageText) {
+  public RunOutcome {
+    messageText = Text.beside(message, messageText);
+    outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
+    left = List.copyOf(left);
+  }
+
+  /** An end without outputs that leaves nothing. */
+  public RunOutcome(RunState outcome, Text message) {
+    this(outcome, message.english(), new TreeMap<>(), List.of(), message);
+  }
+}

@@ -1,0 +1,381 @@
+package dev.tasuki.workflows.run;
+
+import static dev.tasuki.workflows.handler.InWorkflow.now;
+import static dev.tasuki.workflows.handler.InWorkflow.refusal;
+import static dev.tasuki.workflows.handler.InWorkflow.tell;
+
+import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.lock.LockRequest;
+import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.expression.Bindings;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.Interpreter;
+import dev.tasuki.workflows.interpreter.protocol.CallFailure;
+import dev.tasuki.workflows.interpreter.protocol.CallKind;
+import dev.tasuki.workflows.interpreter.protocol.Event;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.views.RunExcerpt;
+import dev.tasuki.workflows.interpreter.views.RunMarkdown;
+import dev.tasuki.workflows.lock.LockWorkflow;
+import dev.tasuki.workflows.pause.SwitchesWorkflow;
+import dev.tasuki.workflows.run.memo.WaitingMemo;
+import io.temporal.common.converter.EncodedValues;
+import io.temporal.failure.ApplicationFailure;
+import io.temporal.worker.Worker;
+import io.temporal.worker.WorkflowImplementationOptions;
+import io.temporal.workflow.CancellationScope;
+import io.temporal.workflow.DynamicWorkflow;
+import io.temporal.workflow.SignalExternalWorkflowException;
+import io.temporal.workflow.Workflow;
+import io.temporal.workflow.unsafe.WorkflowUnsafe;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Every run: the workflow type is the runbook's id. A shell only; what happens next is decided by
+ * the {@link Interpreter}.
+ */
+public final class RunbookWorkflow implements DynamicWorkflow {
+
+  private final Deque<Event> inbox = new ArrayDeque<>();
+  private final Deque<RunOrder> orders = new ArrayDeque<>();
+  private final CallsAndTimers calls = new CallsAndTimers(inbox::add, this::failed);
+  private final LiveLines lines = new LiveLines();
+  private final Continuations succession = new Continuations();
+  private final WaitingMemo waiting = new WaitingMemo();
+  private final Signatures signatures;
+  private final RunWatcher watcher;
+  private final Locale language;
+  private final ZoneId zone;
+  private final Started started;
+  private final RunJournal journal;
+  private Optional<RunOutcome> outcome = Optional.empty();
+  private Optional<RunExcerpt> shown = Optional.empty();
+  private boolean announce;
+
+  /** A person has said something since the run was shown last. */
+  private boolean heard;
+
+  /** Handlers are registered here, so that an update sent with the start finds them. */
+  private RunbookWorkflow(
+      EncodedValues arguments,
+      Signatures signatures,
+      RunWatcher watcher,
+      Function<Started, RunJournal> journalOf,
+      Locale language,
+      ZoneId zone) {
+    this.language = language;
+    this.zone = zone;
+    this.signatures = signatures;
+    this.watcher = watcher;
+    started = Started.read(arguments, lines, waiting);
+    journal = journalOf.apply(started);
+    Workflow.registerListener(
+        new RunHandlers(
+            this::interpreter,
+            signatures,
+            journal,
+            lines,
+            started::noted,
+            inbox::add,
+            this::heard));
+  }
+
+  /**
+   * Makes a worker run every runbook.
+   *
+   * @param verifier of what starters sign; keys may be exchanged under open runs, since nothing
+   *     that a replay repeats asks it
+   */
+  public static void register(Worker worker, Verifier verifier) {
+    register(worker, verifier, RunWatcher.NOBODY, Journal.NONE, Locale.ENGLISH, ZoneOffset.UTC);
+  }
+
+  /**
+   * The same, and the watcher hears of every run.
+   *
+   * @param language of a run's page in the Temporal Web UI: Japanese for {@code ja}, otherwise
+   *     English
+   * @param zone of the times on that page
+   */
+  public static void register(
+      Worker worker,
+      Verifier verifier,
+      RunWatcher watcher,
+      Journal journal,
+      Locale language,
+      ZoneId zone) {
+    Signatures signatures = new Signatures(verifier, journal);
+    worker.registerWorkflowImplementationFactory(
+        RunbookWorkflow.class,
+        arguments ->
+            new RunbookWorkflow(
+                arguments,
+                signatures,
+                watcher,
+                run -> new RunJournal(journal, verifier, run),
+                language,
+                zone),
+        WorkflowImplementationOptions.getDefaultInstance());
+  }
+
+  /**
+   * Makes a worker replay runs, without keys and without a journal.
+   *
+   * @param views is given, for each run, how to look at it once the replay is over
+   */
+  public static void registerForReplay(Worker worker, Consumer<Supplier<RunView>> views) {
+    Verifier none = new Verifier(new TreeMap<>());
+    worker.registerWorkflowImplementationFactory(
+        RunbookWorkflow.class,
+        arguments -> {
+          RunbookWorkflow run =
+              new RunbookWorkflow(
+                  arguments,
+                  new Signatures(none, Journal.NONE),
+                  RunWatcher.NOBODY,
+                  started -> new RunJournal(Journal.NONE, none, started),
+                  Locale.ENGLISH,
+                  ZoneOffset.UTC);
+          views.accept(() -> run.started.noted(run.interpreter().viewWhenStopped()));
+          return run;
+        },
+        WorkflowImplementationOptions.getDefaultInstance());
+  }
+
+  /** What a worker does once before it polls: the first expression costs too long for a task. */
+  public static void warmUp() {
+    var _ = Text.of("none", Text.unkeyed("Denied.")).in(Locale.JAPANESE);
+    Expressions.test(
+        new Expression("[1, 2].all(n, n < 3) && \"a\".matches(\"[a-z]\")"),
+        new Bindings(new TreeMap<>()));
+  }
+
+  /**
+   * Runs to the end. Only a refused start and the outcome {@code failed} fail the workflow; one
+   * that was cancelled in Temporal closes as cancelled there, whatever is returned; a mistake of
+   * the interpreter itself fails the task, so that a fixed worker goes on.
+   */
+  @Override
+  public Object execute(EncodedValues arguments) {
+    switch (started) {
+      case Started.Refused refused -> throw refusal(refused.code(), refused.why());
+      case Started.Fine fine -> {
+        signatures.requireStart(fine.input().start());
+        journal.began(fine.input());
+        CancellationScope.current()
+            .getCancellationRequest()
+            .thenApply(
+                reason -> inbox.add(new Event.CancelRequested(reason == null ? "" : reason)));
+        Workflow.newDetachedCancellationScope(() -> run(fine)).run();
+      }
+    }
+    RunOutcome end = outcome.orElseThrow();
+    if (!WorkflowUnsafe.isReplaying()) {
+      watcher.ended(end.outcome());
+    }
+    if (end.outcome() == RunState.FAILED) {
+      throw ApplicationFailure.newNonRetryableFailure(end.message(), end.outcome().word(), end);
+    }
+    return end;
+  }
+
+  private void run(Started.Fine fine) {
+    Interpreter interpreter = fine.interpreter();
+    inbox.addFirst(beginning(fine));
+    announce = fine.announcements().wanted();
+    fine.announcements().begin();
+    ShownState state = new ShownState(fine.input());
+    while (outcome.isEmpty()) {
+      Workflow.await(() -> heard || !inbox.isEmpty() || !orders.isEmpty() || lines.news());
+      heard = false;
+      do {
+        while (!inbox.isEmpty()) {
+          take(interpreter, inbox.removeFirst());
+        }
+        while (!orders.isEmpty()) {
+          obey(orders.removeFirst());
+        }
+      } while (calls.answeredEarly());
+      show(fine, state);
+      goOnAsNew(fine);
+    }
+    fine.announcements().end();
+    show(fine, state);
+    Workflow.await(Workflow::isEveryHandlerFinished);
+  }
+
+  private static Event beginning(Started.Fine fine) {
+    return fine.input().carried().isPresent()
+        ? new Event.Continued()
+        : new Event.Started(RunRules.recorded());
+  }
+
+  private void take(Interpreter interpreter, Event event) {
+    succession.hear(event);
+    orders.addAll(interpreter.handle(event, now()));
+  }
+
+  /** Once the history is long and nothing is under way, the run goes on in a new execution. */
+  private void goOnAsNew(Started.Fine fine) {
+    Interpreter interpreter = fine.interpreter();
+    if (outcome.isPresent() || !succession.due(interpreter)) {
+      return;
+    }
+    interpreter.rest();
+    if (interpreter.busy()) {
+      return;
+    }
+    SortedMap<String, String> messages = fine.announcements().handOver();
+    Workflow.await(Workflow::isEveryHandlerFinished);
+    if (interpreter.busy()
+        || !orders.isEmpty()
+        || inbox.stream().anyMatch(RunbookWorkflow::counts)) {
+      // Somebody said something meanwhile.
+      fine.announcements().begin();
+      return;
+    }
+    Continuations.goOn(fine.input(), interpreter, messages);
+  }
+
+  private static boolean counts(Event event) {
+    return !(event instanceof Event.TimerFired);
+  }
+
+  private void show(Started.Fine fine, ShownState state) {
+    lines.keep(fine.interpreter()::runs);
+    RunExcerpt excerpt = fine.interpreter().excerpt();
+    journal.shown(excerpt.view());
+    state.show(excerpt.view().state(), fine.interpreter().memory());
+    waiting.changed(excerpt.view());
+    RunExcerpt page = excerpt.of(lines.over(excerpt.view()));
+    if (!shown.equals(Optional.of(page))) {
+      shown = Optional.of(page);
+      Workflow.setCurrentDetails(RunMarkdown.of(page, language, zone));
+    }
+    fine.announcements().changed(excerpt.view());
+    state.tellIncident(excerpt.view(), fine.interpreter()::view);
+  }
+
+  private void obey(RunOrder order) {
+    switch (order) {
+      case RunOrder.Call call -> calls.call(call);
+      case RunOrder.StartTimer timer -> calls.start(timer);
+      case RunOrder.CancelTimer timer -> calls.cancel(timer.id());
+      case RunOrder.CancelCall call -> calls.cancel(call.id());
+      case RunOrder.StartChild child ->
+          calls.send(
+              child.id(),
+              () ->
+                  ChildRuns.begin(
+                      child,
+                      announce,
+                      forChild(child.await()),
+                      tags(),
+                      () -> begun(child),
+                      inbox::add));
+      case RunOrder.LeaveChild child -> leave(child);
+      case RunOrder.SwitchChild child ->
+          tell(child.workflowId(), SwitchesWorkflow.SWITCHED, child.order());
+      case RunOrder.TellAlertOver child ->
+          tell(child.workflowId(), RunOperations.ALERT_RESOLVED, child.at());
+      case RunOrder.ReleaseLock lock -> release(lock);
+      case RunOrder.Finish finish ->
+          outcome =
+              Optional.of(
+                  new RunOutcome(
+                      finish.outcome(),
+                      finish.message().english(),
+                      finish.outputs(),
+                      finish.left(),
+                      finish.message()));
+    }
+  }
+
+  /** What this run heard of the alert before its child was there to hear it. */
+  private void begun(RunOrder.StartChild child) {
+    interpreter()
+        .alertResolved()
+        .ifPresent(at -> orders.add(new RunOrder.TellAlertOver(child.start().workflowId(), at)));
+  }
+
+  private Optional<Lineage> forChild(boolean awaited) {
+    return switch (started) {
+      case Started.Fine fine ->
+          Optional.of(Lineages.forChild(fine.interpreter().lineage(), fine.reference(), awaited));
+      case Started.Refused _ -> Optional.empty();
+    };
+  }
+
+  private Optional<RunTags> tags() {
+    return switch (started) {
+      case Started.Fine fine -> fine.input().tags();
+      case Started.Refused _ -> Optional.empty();
+    };
+  }
+
+  /** A lock that has ended has nothing to be given back. */
+  private void release(RunOrder.ReleaseLock lock) {
+    String key = lock.key();
+    switch (started) {
+      case Started.Fine fine -> {
+        try {
+          Workflow.newUntypedExternalWorkflowStub(LockWorkflow.idOf(key))
+              .signal(
+                  LockWorkflow.REQUEST,
+                  new LockRequest(
+                      key, fine.reference(), true, lock.asked(), Duration.ZERO, List.of()));
+        } catch (SignalExternalWorkflowException | ApplicationFailure e) {
+          fine.interpreter().note(Text.of("lock-gone-when", key));
+        }
+      }
+      case Started.Refused _ -> {}
+    }
+  }
+
+  /** One that has not begun has nothing to leave. */
+  private void leave(RunOrder.LeaveChild child) {
+    try {
+      Workflow.newUntypedExternalWorkflowStub(child.workflowId())
+          .signal(RunOperations.LEAVE, "the run that started it was aborted");
+    } catch (SignalExternalWorkflowException | ApplicationFailure e) {
+      calls.cancel(child.id());
+    }
+  }
+
+  private void failed(RunOrder.Call call, CallFailure failure) {
+    if (call.kind() == CallKind.CHANGE && failure.unknown() && !WorkflowUnsafe.isReplaying()) {
+      watcher.outcomeUnknown(call.activity());
+    }
+    journal.failed(call, failure);
+  }
+
+  /** What users said shows, also where nothing follows of it. */
+  private void heard(List<RunOrder> what) {
+    orders.addAll(what);
+    heard = true;
+  }
+
+  private Interpreter interpreter() {
+    return switch (started) {
+      case Started.Fine fine -> fine.interpreter();
+      case Started.Refused refused -> throw refusal(refused.code(), refused.why());
+    };
+  }
+}

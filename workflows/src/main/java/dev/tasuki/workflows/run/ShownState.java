@@ -1,0 +1,53 @@
+package dev.tasuki.workflows.run;
+
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import dev.tasuki.workflows.run.memo.RunMemo;
+import io.temporal.workflow.Workflow;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Keeps up to date what Temporal says of a run's state to who does not ask the run itself. */
+final class ShownState {
+  private final Optional<RunTags> tags;
+  private final IncidentUpdates incident;
+  private String shown;
+
+  ShownState(RunInput input) {
+    tags = input.tags();
+    incident = new IncidentUpdates(input.start().body().occasion());
+    shown = said(input);
+  }
+
+  /** Who starts a run says its state already; telling it again would be an event. */
+  private static String said(RunInput input) {
+    if (input.tags().isEmpty()) {
+      return Objects.requireNonNullElse(
+          Workflow.getTypedSearchAttributes().get(RunAttributes.RUN_STATE), "");
+    }
+    boolean told = input.carried().isEmpty() && !input.tags().get().again();
+    return told ? RunState.RUNNING.word() : "";
+  }
+
+  void show(RunState state, RunMemory memory) {
+    if (shown.equals(state.word())) {
+      return;
+    }
+    shown = state.word();
+    if (tags.isEmpty()) {
+      Workflow.upsertTypedSearchAttributes(RunAttributes.RUN_STATE.valueSet(state.word()));
+    } else if (tags.get().searchable()) {
+      Workflow.upsertTypedSearchAttributes(
+          RunTags.KEY.valueSet(tags.get().following(memory).in(state)));
+    } else {
+      Workflow.upsertMemo(Collections.singletonMap(RunMemo.STATE, state.word()));
+    }
+  }
+
+  void tellIncident(RunView excerpt, Supplier<RunView> whole) {
+    incident.tell(excerpt, whole);
+  }
+}

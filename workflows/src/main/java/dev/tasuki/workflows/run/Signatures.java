@@ -1,0 +1,83 @@
+package dev.tasuki.workflows.run;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.SignedEntries;
+import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
+import io.temporal.failure.ApplicationFailure;
+import io.temporal.workflow.Workflow;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Where a run asks for signatures. The worker's keys change while runs are open, so nothing that a
+ * replay repeats asks them.
+ */
+final class Signatures {
+  private static final Logger LOG = LoggerFactory.getLogger(Signatures.class);
+
+  private final Verifier verifier;
+  private final Journal journal;
+
+  Signatures(Verifier verifier, Journal journal) {
+    this.journal = journal;
+    this.verifier = verifier;
+  }
+
+  /**
+   * Ends the run, before anything is called, if nobody signed its start; the answer stands in the
+   * history. What a parent starts has no signature of its own: the handlers follow it to its root.
+   */
+  void requireStart(Signed<StartRecord> start) {
+    if (Workflow.getInfo().getParentWorkflowId().isPresent()) {
+      return;
+    }
+    String why = recorded(start);
+    if (!why.isEmpty()) {
+      String code = RunbookError.SIGNATURE_REFUSED.id();
+      throw ApplicationFailure.newNonRetryableFailure(code + ": " + why, code);
+    }
+  }
+
+  /**
+   * What was signed. For validators only: a handler runs again in every replay.
+   *
+   * @throws RunbookException {@code SIGNATURE_REFUSED}
+   */
+  <T extends Record> T verified(Signed<T> signed) {
+    try {
+      return verifier.verify(signed);
+    } catch (RunbookException e) {
+      warn("refused", e);
+      throw e;
+    }
+  }
+
+  /** Why the signature is refused, empty if it is not; the answer stands in the history. */
+  <T extends Record> String recorded(Signed<T> signed) {
+    return Workflow.sideEffect(String.class, () -> whyNot(signed));
+  }
+
+  private <T extends Record> String whyNot(Signed<T> signed) {
+    try {
+      verifier.verify(signed);
+      return "";
+    } catch (RunbookException e) {
+      warn("refuses what nobody signed", e);
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  private void warn(String what, RunbookException why) {
+    SignedEntries.refused(journal, Workflow.getInfo().getWorkflowId(), why);
+    LOG.warn(
+        "{}: run \"{}\" {}: {}",
+        why.error().id(),
+        Workflow.getInfo().getWorkflowId(),
+        what,
+        why.getMessage());
+  }
+}

@@ -1,0 +1,22 @@
+package dev.tasuki.workflows.run;
+
+import dev.tasuki.configuration.WorkerSettings;
+
+/** The task queues that workers poll. */
+public final class TaskQueues {
+  /** Workflows, and all activities but those on places that name a pool of their own. */
+  public static final String DEFAULT = "tasuki";
+
+  /**
+   * What only a starter can do, since it takes its key: schedules and call-backs. No pool has this
+   * name.
+   */
+  public static final String STARTER = "tasuki.starter";
+
+  private TaskQueues() {}
+
+  /** Where the workers of a pool take their activities from. */
+  public static String ofPool(String pool) {
+    return pool.equals(WorkerSettings.DEFAULT_POOL) ? DEFAULT : DEFAULT + "-" + pool;
+  }
+}

@@ -1,0 +1,77 @@
+package dev.tasuki.workflows.run.memo;
+
+import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.incident.IncidentWorkflow;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What Temporal keeps beside a run without being able to search by it: all that a listing shows,
+ * whatever search attributes the namespace has.
+ */
+public final class RunMemo {
+  /** Digest of the pinned definition. */
+  public static final String DIGEST = "definitionDigest";
+
+  /** The reviewed bundle that was in force; absent where there was none. */
+  public static final String BUNDLE = "bundle";
+
+  /** When the run was asked for, ISO 8601: Temporal knows only when its last execution began. */
+  public static final String STARTED = "started";
+
+  /** Name of the cluster or account. */
+  public static final String TARGET = "target";
+
+  public static final String MODE = "mode";
+  public static final String REQUESTER = "requester";
+  public static final String ENVIRONMENT = "environment";
+
+  /** The run's state; kept up to date only where no search attribute says it. */
+  public static final String STATE = "state";
+
+  /**
+   * What users have to do, a list of {@link Waiting}. It holds while the run waits or is held;
+   * absent in a run that an earlier release began.
+   */
+  public static final String WAITING = "waiting";
+
+  /** Digest of the identity of the run's alert, by which the alert's end finds the run. */
+  public static final String ALERT = "alert";
+
+  /** When that alert began, ISO 8601. */
+  public static final String ALERT_SINCE = "alertSince";
+
+  /** The incident that the run tells how it goes. */
+  public static final String INCIDENT = "incident";
+
+  /** The only group that may know of the run. */
+  public static final String RESTRICTED = IncidentWorkflow.RESTRICTED;
+
+  private RunMemo() {}
+
+  public static Map<String, Object> of(StartRecord start) {
+    Map<String, Object> memo = new TreeMap<>();
+    memo.put(DIGEST, start.definitionDigest());
+    memo.put(STARTED, start.at().toString());
+    memo.put(TARGET, start.target().name());
+    memo.put(MODE, start.mode().word());
+    memo.put(REQUESTER, start.requester().name());
+    memo.put(ENVIRONMENT, start.target().environment());
+    start
+        .occasion()
+        .filter(it -> it.severity().isPresent())
+        .ifPresent(it -> memo.put(INCIDENT, it.incident()));
+    memo.putAll(IncidentWorkflow.memoOf(start.occasion().flatMap(Occasion::restrictedTo)));
+    start.bundle().ifPresent(bundle -> memo.put(BUNDLE, bundle));
+    start
+        .alert()
+        .ifPresent(
+            alert -> {
+              memo.put(ALERT, Json.digestOfText(alert.identity()));
+              memo.put(ALERT_SINCE, alert.since().toString());
+            });
+    return memo;
+  }
+}

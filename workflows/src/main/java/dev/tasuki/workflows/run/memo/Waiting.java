@@ -1,0 +1,74 @@
+package dev.tasuki.workflows.run.memo;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.runs.view.RunView;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * What users have to do for a run to go on, as its memo says it.
+ *
+ * @param who the groups of which anybody may answer, sorted; empty for a held step, which waits for
+ *     whoever owns the run's target
+ * @param number how many of them are open
+ * @param since when the oldest of them began
+ */
+public record Waiting(What what, List<String> who, int number, Instant since) {
+  /** A run that asks more groups at once than this says it of those that have waited longest. */
+  private static final int MOST = 10;
+
+  /** What is waited for. */
+  public enum What {
+    /** An answer at a gate or to a form. */
+    @JsonProperty("question")
+    QUESTION,
+    /** An order for a held step. */
+    @JsonProperty("hold")
+    HOLD,
+    /** Chat: the last message of the run did not get there. */
+    @JsonProperty("message")
+    MESSAGE
+  }
+
+  public Waiting {
+    who = List.copyOf(who);
+  }
+
+  /**
+   * Approval requests and held steps of a run.
+   *
+   * @param asked the approvals of an approval request that count as waited for
+   */
+  static List<Waiting> of(RunView view, Function<RunView.Question, List<List<String>>> asked) {
+    SortedMap<String, Waiting> questions = new TreeMap<>();
+    for (RunView.Question question : view.questions()) {
+      List<String> who =
+          asked.apply(question).stream().flatMap(Collection::stream).distinct().sorted().toList();
+      add(questions, What.QUESTION, who, question.asked());
+    }
+    for (RunView.Form form : view.forms()) {
+      add(questions, What.QUESTION, form.who().stream().distinct().sorted().toList(), form.asked());
+    }
+    SortedMap<String, Waiting> holds = new TreeMap<>();
+    view.held().forEach(held -> add(holds, What.HOLD, List.of(), held.since()));
+    List<Waiting> all = new ArrayList<>(questions.values());
+    all.addAll(holds.values());
+    return all.stream().sorted(Comparator.comparing(Waiting::since)).limit(MOST).toList();
+  }
+
+  private static void add(
+      SortedMap<String, Waiting> all, What what, List<String> who, Instant since) {
+    all.merge(String.join(" ", who), new Waiting(what, who, 1, since), Waiting::with);
+  }
+
+  private Waiting with(Waiting other) {
+    return new Waiting(
+        what, who, number + other.number, since.isBefore(other.since) ? since : other.since);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.tasuki.workflows.run.memo;
+
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import io.temporal.workflow.Workflow;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Says in the run's memo what users have to do, so that a list of runs tells it without any worker.
+ * It is written while the run waits or is held, and out of date otherwise: a run that works costs
+ * no event for it.
+ */
+public final class WaitingMemo {
+  /** Histories of earlier builds have no events of this. */
+  private static final String CHANGE = "tasuki-waiting-memo";
+
+  /** Earlier builds went on naming the groups that had approved already. */
+  private static final String ONLY_MISSING = "tasuki-waiting-only-missing";
+
+  private boolean waits;
+  private List<Waiting> open = List.of();
+  private Optional<Instant> untold = Optional.empty();
+  private Optional<List<Waiting>> written = Optional.empty();
+
+  /** Whether this execution says it; one that an earlier build began to do without does not. */
+  public static boolean kept() {
+    return Workflow.getVersion(CHANGE, Workflow.DEFAULT_VERSION, 1) != Workflow.DEFAULT_VERSION;
+  }
+
+  /** The run may have come to wait for something else. */
+  public void changed(RunView view) {
+    waits = view.state() == RunState.WAITING || view.state() == RunState.HELD;
+    if (waits) {
+      List<Waiting> all = Waiting.of(view, RunView.Question::approvals);
+      List<Waiting> missing = Waiting.of(view, RunView.Question::missing);
+      open =
+          missing.equals(all)
+                  || Workflow.getVersion(ONLY_MISSING, Workflow.DEFAULT_VERSION, 1)
+                      == Workflow.DEFAULT_VERSION
+              ? all
+              : missing;
+      write();
+    }
+  }
+
+  /**
+   * Chat has heard the last of the run, or has not.
+   *
+   * @param since when it was to be told; absent once it is
+   */
+  public void untold(Optional<Instant> since) {
+    untold = since;
+    if (waits) {
+      write();
+    }
+  }
+
+  private void write() {
+    List<Waiting> now = new ArrayList<>(open);
+    untold.ifPresent(since -> now.add(new Waiting(Waiting.What.MESSAGE, List.of(), 1, since)));
+    if (!written.equals(Optional.of(now)) && kept()) {
+      Workflow.upsertMemo(Collections.singletonMap(RunMemo.WAITING, now));
+      written = Optional.of(List.copyOf(now));
+    }
+  }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.breaker;
-
-import org.jspecify.annotations.NullMarked;

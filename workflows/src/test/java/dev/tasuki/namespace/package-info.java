@@ -1,4 +1,0 @@
-@NullMarked
-package dev.tasuki.namespace;
-
-import org.jspecify.annotations.NullMarked;

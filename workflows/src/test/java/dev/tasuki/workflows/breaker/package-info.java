@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.workflows.breaker;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,68 @@
+package dev.tasuki.workflows.interpreter;
+
+import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.workflows.interpreter.protocol.Event;
+import dev.tasuki.workflows.interpreter.protocol.RunOrder;
+import dev.tasuki.workflows.interpreter.state.RunMemory;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * The machine, rebuilt from its memory's JSON before every event, so that nothing it needs stands
+ * outside.
+ */
+final class Rebuilt {
+  private static final Lineage LINEAGE = new Lineage(Optional.empty(), World.BEGIN);
+
+  private final PinnedRunbook runbook;
+  private final Signed<StartRecord> start;
+  private Interpreter machine;
+
+  Rebuilt(
+      PinnedRunbook runbook,
+      Mode mode,
+      SortedMap<String, Object> parameters,
+      Optional<AlertOrigin> alert) {
+    this.runbook = runbook;
+    Target target = new Target("prod-a", "cluster", "prod", "eu-west-1", "production", "@sre");
+    this.start =
+        Signed.unsigned(
+            new StartRecord(
+                World.ID,
+                runbook.digest(),
+                parameters,
+                target,
+                World.REQUESTER,
+                mode,
+                "it is ill",
+                alert,
+                World.BEGIN,
+                Optional.of(World.BUNDLE),
+                Optional.empty()));
+    this.machine =
+        new Interpreter(runbook, start, World.RUN, LINEAGE, new RunMemory(), World.BEGIN);
+  }
+
+  /** As it is until the next event. */
+  Interpreter now() {
+    return machine;
+  }
+
+  List<RunOrder> handle(Event event, Instant now) {
+    // One that rests is in its last moments: it knows that, and its memory does not.
+    if (!machine.resting()) {
+      RunMemory memory = Json.read(Json.write(machine.memory()), RunMemory.class);
+      machine = new Interpreter(runbook, start, World.RUN, LINEAGE, memory, now);
+    }
+    return machine.handle(event, now);
+  }
+}

@@ -1,0 +1,52 @@
+package dev.tasuki.workflows.interpreter;
+
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The packages of the interpreter, as {@code docs/develop/changing-workflows.md} lists them. */
+final class SubjectsTest {
+  private static final String ROOT = "dev.tasuki.workflows.interpreter";
+  private static final JavaClasses ALL =
+      new ClassFileImporter()
+          .withImportOption(new ImportOption.DoNotIncludeTests())
+          .importPackages(ROOT);
+
+  @Test
+  void packagesDoNotKnowEachOtherInCircles() {
+    slices().matching("dev.tasuki.(**)").should().beFreeOfCycles().check(ALL);
+  }
+
+  @Test
+  void aSubjectShowsOnlyItsEntryClass() {
+    List<String> shown =
+        ALL.stream()
+            .filter(JavaClass::isTopLevelClass)
+            .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
+            .map(type -> type.getName().substring(ROOT.length() + 1))
+            .filter(name -> !name.matches("(protocol|state|context)\\..*"))
+            .toList();
+    assertThat(shown)
+        .containsExactlyInAnyOrder(
+            "Interpreter",
+            "guards.Guards",
+            "gates.Gatekeeper",
+            "locks.Locks",
+            "forms.Forms",
+            "attempts.Attempts",
+            "undo.Unwinder",
+            "holds.HeldSteps",
+            "walking.Walker",
+            "views.RunViews",
+            // These two are for the workflow.
+            "views.RunExcerpt",
+            "views.RunMarkdown");
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.tasuki.workflows.namespace;
+
+import org.jspecify.annotations.NullMarked;

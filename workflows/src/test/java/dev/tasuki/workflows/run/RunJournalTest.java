@@ -1,0 +1,94 @@
+package dev.tasuki.workflows.run;
+
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.gatedGroup;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.workflows.interpreter.SampleRunbooks;
+import io.temporal.client.WorkflowStub;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+final class RunJournalTest extends OnTestServer {
+  private static final String ID = "node-replace:prod-a:7f3ak29q5d";
+  private final List<JournalEntry> written = new CopyOnWriteArrayList<>();
+
+  @Override
+  Journal journal() {
+    return new Journal() {
+      @Override
+      public void append(List<JournalEntry> entries) {
+        written.addAll(entries);
+      }
+
+      @Override
+      public CompletableFuture<Void> report(JournalEntry entry) {
+        written.add(entry);
+        return CompletableFuture.allOf();
+      }
+    };
+  }
+
+  /** As a journal keeps them: a repeated workflow task writes the same ids again. */
+  private List<String> stored() {
+    Map<String, String> byId = new LinkedHashMap<>();
+    written.forEach(
+        it -> byId.putIfAbsent(it.id(), String.join("/", it.kind(), it.step(), it.person())));
+    return List.copyOf(byId.values());
+  }
+
+  @Test
+  void aRunWritesWhatItAsksAndCountsInOrderAndItsHistoryReplaysWithoutAJournal() throws Exception {
+    handlers.failOnce("drain", RunbookError.TARGET_DENIED);
+    WorkflowStub run =
+        start(SampleRunbooks.of(gatedGroup("act", action("drain", "drain"))), ID, false);
+    RunView asking = await(run, view -> !view.questions().isEmpty());
+    assertThat(stored()).containsExactly("start//ichiro", "question/act/");
+
+    Signed<DecisionRecord> approval = KEYS.signer().sign(approval(asking, "click"));
+    assertThat(send(run, approval, "first").counted()).isTrue();
+    await(run, view -> view.state() == RunState.HELD);
+    CommandRecord retry =
+        new CommandRecord(
+            ID,
+            asking.firstRunId(),
+            "drain",
+            1,
+            WayOn.RETRY,
+            false,
+            HANAKO,
+            "mended",
+            "retry",
+            Instant.EPOCH);
+    run.update(RunOperations.COMMAND, Answer.class, KEYS.signer().sign(retry));
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+
+    assertThat(stored())
+        .containsExactly(
+            "start//ichiro",
+            "question/act/",
+            "decision/act/hanako",
+            "hold/drain/",
+            "command/drain/hanako",
+            "end//");
+    assertThat(written).extracting(JournalEntry::text).contains("retry (mended)");
+    replay(temporal.getWorkflowClient().fetchHistory(ID));
+  }
+}

@@ -1,0 +1,356 @@
+package dev.tasuki.workflows.run;
+
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.finish;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.gatedGroup;
+import static dev.tasuki.workflows.run.memo.Waiting.What.HOLD;
+import static dev.tasuki.workflows.run.memo.Waiting.What.MESSAGE;
+import static dev.tasuki.workflows.run.memo.Waiting.What.QUESTION;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.protocol.activity.LiveLine;
+import dev.tasuki.runbook.definition.FinishOutcome;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.workflows.interpreter.Copy;
+import dev.tasuki.workflows.interpreter.SampleRunbooks;
+import dev.tasuki.workflows.run.memo.RunMemo;
+import dev.tasuki.workflows.run.memo.Waiting;
+import io.temporal.client.WorkflowFailedException;
+import io.temporal.client.WorkflowStub;
+import io.temporal.client.WorkflowUpdateException;
+import io.temporal.failure.ApplicationFailure;
+import io.temporal.failure.CanceledFailure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+final class RunbookWorkflowTest extends OnTestServer {
+  private static final String ID = "node-replace:prod-a:7f3ak29q5d";
+  private static final PinnedRunbook REPLACE =
+      SampleRunbooks.of(
+          action("fleet", "look"),
+          gatedGroup("act", action("cordon", "cordon"), action("drain", "drain")));
+
+  private int clicks;
+
+  private WorkflowStub start(PinnedRunbook runbook, boolean announce) {
+    return start(runbook, ID, announce);
+  }
+
+  private String first() {
+    return stub(ID).query(RunOperations.VIEW, RunView.class).firstRunId();
+  }
+
+  private DecisionRecord decision(RunView.Question question, Person person) {
+    clicks++;
+    return new DecisionRecord(
+        ID,
+        first(),
+        question.gate(),
+        question.revision(),
+        question.digest(),
+        person,
+        Verdict.APPROVE,
+        "",
+        "click-" + clicks,
+        Instant.EPOCH);
+  }
+
+  private static Answer decide(WorkflowStub run, DecisionRecord decision, String updateId) {
+    return send(run, KEYS.signer().sign(decision), updateId);
+  }
+
+  private Answer approve(WorkflowStub run) {
+    RunView view = await(run, v -> !v.questions().isEmpty());
+    DecisionRecord decision = decision(view.questions().getFirst(), HANAKO);
+    return decide(run, decision, decision.clickId());
+  }
+
+  private Answer command(WorkflowStub run, WayOn way, String step, int revision, boolean undo) {
+    CommandRecord command =
+        new CommandRecord(
+            ID, first(), step, revision, way, undo, HANAKO, "because", way + step, Instant.EPOCH);
+    return run.update(RunOperations.COMMAND, Answer.class, KEYS.signer().sign(command));
+  }
+
+  @Test
+  void aRunGoesFromStartOverTheGateToItsEndAndItsHistoryReplays() throws Exception {
+    WorkflowStub run = start(REPLACE, true);
+    assertThat(approve(run).counted()).isTrue();
+    RunOutcome outcome = run.getResult(RunOutcome.class);
+    assertThat(outcome.outcome()).isEqualTo(RunState.DONE);
+    assertThat(handlers.acted).containsExactly("fleet", "cordon", "drain");
+    assertThat(handlers.announced).isNotEmpty();
+    assertThat(handlers.announced.stream().reduce((_, last) -> last).orElseThrow().view().state())
+        .isEqualTo(RunState.DONE);
+    replays();
+  }
+
+  @Test
+  void whatAnAttemptSaysOfItselfIsShownAndAnnouncedWhileItsStepRuns() throws Exception {
+    WorkflowStub[] run = new WorkflowStub[1];
+    handlers.meanwhile(
+        "drain",
+        () -> {
+          run[0].signal(LiveLine.SIGNAL, new LiveLine("drain", "web waits for budget shop/web"));
+          await(run[0], view -> view.now().contains("web waits for budget shop/web"));
+          while (handlers.announced.stream().noneMatch(a -> a.view().now().contains("budget"))) {
+            Looks.pause();
+          }
+        });
+    run[0] = start(REPLACE, true);
+    approve(run[0]);
+    assertThat(run[0].getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    assertThat(run[0].query(RunOperations.VIEW, RunView.class).toString()).doesNotContain("budget");
+    replays();
+  }
+
+  private void replays() throws Exception {
+    replays(ID);
+  }
+
+  @Test
+  void withoutACacheEveryTaskReplaysAndTheRunIsTheSame() {
+    temporal.close();
+    temporal = environment(0);
+    work();
+    handlers.failOnce("drain", RunbookError.TARGET_TRANSIENT);
+    WorkflowStub run = start(REPLACE, true);
+    approve(run);
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    assertThat(handlers.acted).containsExactly("fleet", "cordon", "drain", "drain");
+  }
+
+  @Test
+  void aRefusedDecisionTellsWhyByCodeAndLeavesNothing() {
+    WorkflowStub run = start(REPLACE, false);
+    RunView.Question question = await(run, v -> !v.questions().isEmpty()).questions().getFirst();
+    DecisionRecord own = decision(question, REQUESTER);
+    assertThat(refusal(catchThrowable(() -> decide(run, own, "a"))))
+        .contains("TSK313: \"ichiro\" asked for this run");
+    DecisionRecord good = decision(question, HANAKO);
+    DecisionRecord stale =
+        new DecisionRecord(
+            ID, first(), "act", 7, good.digest(), HANAKO, Verdict.APPROVE, "", "x", Instant.EPOCH);
+    assertThat(refusal(catchThrowable(() -> decide(run, stale, "b")))).contains("TSK315: ");
+    assertThat(run.query(RunOperations.VIEW, RunView.class).questions()).hasSize(1);
+    assertThat(decide(run, good, "c").counted()).isTrue();
+    assertThat(decide(run, good, "d").counted()).isFalse();
+  }
+
+  private static String refusal(Throwable thrown) {
+    assertThat(thrown).isInstanceOf(WorkflowUpdateException.class);
+    StringBuilder text = new StringBuilder();
+    for (Throwable t = thrown; t != null; t = t.getCause()) {
+      text.append(t.getMessage()).append('\n');
+    }
+    return text.toString();
+  }
+
+  @Test
+  void aDecisionLeftAsASignalCountsByTheSameRulesAndOnce() throws Exception {
+    WorkflowStub run = start(REPLACE, false);
+    RunView.Question question = await(run, v -> !v.questions().isEmpty()).questions().getFirst();
+    DecisionRecord decision = decision(question, HANAKO);
+    run.signal(RunOperations.DECIDE_LATER, Signed.unsigned(decision));
+    run.signal(
+        RunOperations.DECIDE_LATER,
+        KEYS.signer().sign(decision(question, new Person("jiro", List.of("@sales")))));
+    RunView refused = await(run, v -> v.notes().size() == 2);
+    assertThat(refused.notes().getFirst()).contains("hanako", "TSK321");
+    assertThat(refused.notes().getLast()).contains("is in none of the groups");
+    assertThat(refused.questions()).hasSize(1);
+    run.signal(RunOperations.DECIDE_LATER, KEYS.signer().sign(decision));
+    run.signal(RunOperations.DECIDE_LATER, KEYS.signer().sign(decision));
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    replays();
+  }
+
+  @Test
+  void aHeldStepGoesOnWhenAPersonRetriesIt() throws Exception {
+    handlers.failOnce("drain", RunbookError.TARGET_DENIED);
+    WorkflowStub run = start(REPLACE, false);
+    approve(run);
+    RunView held = await(run, v -> v.state() == RunState.HELD);
+    assertThat(held.held().getFirst().path()).isEqualTo("drain");
+    assertThat(refusal(catchThrowable(() -> command(run, WayOn.RETRY, "cordon", 1, false))))
+        .contains("TSK317: nothing is held at \"cordon\"");
+    assertThat(command(run, WayOn.RETRY, "drain", 1, false).counted()).isTrue();
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    replays();
+  }
+
+  @Test
+  void aCancelUndoesInAScopeOfItsOwnAndEndsAsAborted() throws Exception {
+    handlers.failOnce("drain", RunbookError.TARGET_DENIED);
+    WorkflowStub run = start(REPLACE, true);
+    approve(run);
+    await(run, v -> v.state() == RunState.HELD);
+    run.cancel("enough");
+    // The SDK closes as cancelled, whatever is returned; the run's own outcome is in its view.
+    assertThatThrownBy(() -> run.getResult(RunOutcome.class))
+        .isInstanceOf(WorkflowFailedException.class)
+        .hasCauseInstanceOf(CanceledFailure.class);
+    assertThat(run.query(RunOperations.VIEW, RunView.class).state()).isEqualTo(RunState.ABORTED);
+    assertThat(handlers.announced.stream().reduce((_, last) -> last).orElseThrow().view().state())
+        .isEqualTo(RunState.ABORTED);
+    assertThat(handlers.acted).containsExactly("fleet", "cordon", "drain", "cordon/undo");
+    replays();
+  }
+
+  @Test
+  void theOutcomeFailedFailsTheWorkflowWithItsName() {
+    WorkflowStub run = start(SampleRunbooks.of(finish(FinishOutcome.FAILED)), false);
+    assertThatThrownBy(() -> run.getResult(RunOutcome.class))
+        .isInstanceOf(WorkflowFailedException.class)
+        .cause()
+        .isInstanceOfSatisfying(
+            ApplicationFailure.class, f -> assertThat(f.getType()).isEqualTo("failed"));
+  }
+
+  @Test
+  void silenceAtAGateHoldsTheRun() {
+    WorkflowStub run = start(REPLACE, false);
+    await(run, v -> !v.questions().isEmpty());
+    temporal.sleep(Duration.ofMinutes(31));
+    RunView view = await(run, v -> v.state() == RunState.HELD);
+    assertThat(view.held().getFirst().ways()).containsExactly("retry", "undo", "abort");
+  }
+
+  @Test
+  void peopleAreRemindedOfAHeldRunAndItGoesOnAsBefore() throws Exception {
+    handlers.failOnce("drain", RunbookError.TARGET_DENIED);
+    WorkflowStub run = start(REPLACE, true);
+    approve(run);
+    Instant since = await(run, v -> v.state() == RunState.HELD).held().getFirst().since();
+    temporal.sleep(Duration.ofMinutes(31));
+    for (int minutes : List.of(15, 30)) {
+      Instant due = since.plus(Duration.ofMinutes(minutes));
+      while (handlers.announced.stream()
+          .flatMap(a -> a.at().stream())
+          .noneMatch(at -> !at.isBefore(due) && at.isBefore(due.plusSeconds(60)))) {
+        Looks.pause();
+      }
+    }
+    assertThat(handlers.announced.stream().reduce((_, last) -> last).orElseThrow().view().answers())
+        .singleElement()
+        .satisfies(answer -> assertThat(answer.person()).isEqualTo("hanako"));
+    command(run, WayOn.RETRY, "drain", 1, false);
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    replays();
+  }
+
+  @Test
+  void aDeadSlackIsNotedAndHurtsNothing() {
+    handlers.killSlack();
+    WorkflowStub run = start(REPLACE, true);
+    approve(run);
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    assertThat(run.query(RunOperations.VIEW, RunView.class).notes())
+        .anyMatch(note -> note.contains("no such channel"));
+  }
+
+  @Test
+  void whatPeopleCouldNotBeToldIsToldAgainOnceChatIsBack() throws Exception {
+    handlers.killSlack();
+    WorkflowStub run = start(REPLACE, true);
+    await(run, v -> !v.questions().isEmpty());
+    assertThat(awaitMemo(2)).extracting(Waiting::what).containsExactly(QUESTION, MESSAGE);
+    handlers.restoreSlack();
+    temporal.sleep(Duration.ofMinutes(2));
+    assertThat(awaitMemo(1)).extracting(Waiting::what).containsExactly(QUESTION);
+    assertThat(handlers.announced.stream().map(Announcement::view))
+        .anyMatch(view -> !view.questions().isEmpty());
+    approve(run);
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    replays();
+  }
+
+  @Test
+  void theMemoSaysWhoIsWaitedForAndSinceWhen() throws Exception {
+    handlers.failOnce("drain", RunbookError.TARGET_DENIED);
+    WorkflowStub run = start(REPLACE, false);
+    RunView.Question question = await(run, v -> !v.questions().isEmpty()).questions().getFirst();
+    assertThat(awaitMemo(1))
+        .containsExactly(new Waiting(QUESTION, List.of("@sre"), 1, question.asked()));
+    approve(run);
+    RunView.Held held = await(run, v -> v.state() == RunState.HELD).held().getFirst();
+    while (!awaitMemo(1).equals(List.of(new Waiting(HOLD, List.of(), 1, held.since())))) {
+      Looks.pause();
+    }
+    replays();
+  }
+
+  private List<Waiting> awaitMemo(int size) {
+    while (true) {
+      Waiting[] memo =
+          stub(ID).describe().getMemo(RunMemo.WAITING, Waiting[].class, Waiting[].class);
+      if (memo != null && memo.length == size) {
+        return List.of(memo);
+      }
+      Looks.pause();
+    }
+  }
+
+  @Test
+  void aStartOfAnotherRunOrDefinitionIsRefused() {
+    RunInput other =
+        new RunInput(
+            KEYS.signer().sign(record(REPLACE, "another")), REPLACE, false, Optional.empty());
+    WorkflowStub run = start(ID, other);
+    assertThatThrownBy(() -> run.getResult(RunOutcome.class))
+        .isInstanceOf(WorkflowFailedException.class)
+        .hasStackTraceContaining("TSK310");
+    assertThat(handlers.acted).isEmpty();
+  }
+
+  @Test
+  void aStartThatNobodySignedEndsTheRunBeforeAnythingIsCalled() {
+    assertThat(begin(Signed.unsigned(record(REPLACE, ID)))).contains("TSK321", "is not signed");
+    assertThat(begin(SigningKeys.make("starter-1").signer().sign(record(REPLACE, ID))))
+        .contains("TSK321", "does not fit");
+    assertThat(handlers.acted).isEmpty();
+  }
+
+  private String begin(Signed<StartRecord> start) {
+    WorkflowStub run = start(ID, new RunInput(start, REPLACE, false, Optional.empty()));
+    return Optional.ofNullable(catchThrowable(() -> run.getResult(RunOutcome.class)).getCause())
+        .map(Throwable::getMessage)
+        .orElse("");
+  }
+
+  @Test
+  void aDecisionOfNobodyOrOfAnEarlierRunIsRefused() {
+    WorkflowStub run = start(REPLACE, false);
+    RunView.Question question = await(run, v -> !v.questions().isEmpty()).questions().getFirst();
+    DecisionRecord good = decision(question, HANAKO);
+    assertThat(refusal(catchThrowable(() -> send(run, Signed.unsigned(good), "a"))))
+        .contains("TSK321: ");
+    Signed<DecisionRecord> forged = SigningKeys.make("starter-1").signer().sign(good);
+    assertThat(refusal(catchThrowable(() -> send(run, forged, "b")))).contains("TSK321: ");
+    DecisionRecord replayed =
+        Copy.of(good).with("firstRunId", "an-earlier-run").with("clickId", "x").result();
+    assertThat(refusal(catchThrowable(() -> decide(run, replayed, "c"))))
+        .contains("TSK315: ", "an earlier run of the same id");
+    assertThat(decide(run, good, "d").counted()).isTrue();
+  }
+}
