@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Compares what an approval rests on with what is there now. */
-public final class ApprovedFacts {
+final class ApprovedFacts {
   private static final int SHOWN = 80;
 
   private ApprovedFacts() {}
@@ -24,8 +24,7 @@ public final class ApprovedFacts {
    * @param found what the handler sees now
    * @throws RunbookException {@code APPROVAL_STALE}, which names every fact that differs
    */
-  public static void check(
-      ContractFacts contract, ActionCall call, SortedMap<String, Object> found) {
+  static void check(ContractFacts contract, ActionCall call, SortedMap<String, Object> found) {
     if (call.approvedFacts().isEmpty()) {
       return;
     }

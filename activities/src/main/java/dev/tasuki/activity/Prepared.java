@@ -141,7 +141,7 @@ public final class Prepared<O> {
     return triedBefore ? factsAfterLoss : facts;
   }
 
-  public Look look(Fidelity promised) {
+  Look look(Fidelity promised) {
     return looking.apply(promised);
   }
 

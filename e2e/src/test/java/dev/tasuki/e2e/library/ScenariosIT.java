@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Each scenario is fixed on real parts, with the worker killed once, under the least roles of its
- * runbook. {@code -Dtasuki.troubles=db,node} chooses some, and {@code -Dtasuki.scenarios.share=2/3}
- * the second third.
+ * runbook. {@code -Dtasuki.scenarios=db,node} chooses some, and {@code
+ * -Dtasuki.scenarios.share=2/3} the second third.
  */
 @ExtendWith(NeedsAControlPlane.class)
 final class ScenariosIT {
@@ -47,7 +47,7 @@ final class ScenariosIT {
   static ScenarioSandbox sandbox(Path folder) throws IOException {
     Path home = Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
     return new ScenarioSandbox(
-        SandboxOptions.quiet(home, folder.resolve("troubles")).on(SandboxOptions.Cluster.REAL),
+        SandboxOptions.quiet(home, folder.resolve("scenarios")).on(SandboxOptions.Cluster.REAL),
         true);
   }
 
@@ -56,7 +56,7 @@ final class ScenariosIT {
     String usual =
         Boolean.getBoolean("tasuki.kill-matrix") ? String.join(",", ScenarioFiles.names()) : SAMPLE;
     List<String> all =
-        Stream.of(System.getProperty("tasuki.troubles", usual).split(","))
+        Stream.of(System.getProperty("tasuki.scenarios", usual).split(","))
             .sorted(
                 Comparator.comparing(name -> ScenarioFiles.read(name).configuration().toString()))
             .toList();

@@ -18,7 +18,7 @@ class ChartRolesTest {
   private static final String HEAD =
       """
       # What node-replace needs, without Karpenter. Written by a test; this writes it anew:
-      # mvn -q -pl sandbox -am test -Dtest=ChartRolesTest -Dsurefire.failIfNoSpecifiedTests=false -Dtasuki.write-docs=true
+      # mvn -q -pl activities-tests -am test -Dtest=ChartRolesTest -Dsurefire.failIfNoSpecifiedTests=false -Dtasuki.write-docs=true
       """;
 
   /** An upgrade of the chart must not widen them by itself. */

@@ -1,9 +1,9 @@
-package dev.tasuki.activities.dispatch;
+package dev.tasuki.activity;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.activity.ApprovedFacts;
+import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode;

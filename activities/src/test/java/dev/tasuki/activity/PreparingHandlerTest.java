@@ -1,12 +1,11 @@
-package dev.tasuki.activities.dispatch;
+package dev.tasuki.activity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.tasuki.activity.Attempt;
+import dev.tasuki.activities.dispatch.Calls;
+import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activity.Hand.Outcome;
-import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.Fidelity;
