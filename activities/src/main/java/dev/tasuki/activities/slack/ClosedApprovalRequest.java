@@ -9,14 +9,17 @@ import com.slack.api.model.block.LayoutBlock;
 import com.slack.api.model.block.SectionBlock;
 import com.slack.api.util.json.GsonFactory;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,18 +67,25 @@ final class ClosedApprovalRequest {
   }
 
   private boolean callsPeople(SectionBlock section) {
-    return section.getText() != null
-        && section.getText().getText().startsWith(messages.text("question.call", ""));
+    return ApprovalRequestMessage.CALL.equals(section.getBlockId())
+        || (section.getText() != null
+            && postedEarlier("question.call", section.getText().getText()).isPresent());
   }
 
   /** The approval request itself, behind what became of it. */
   private Block header(String outcome, HeaderBlock header) {
-    String asked = header.getText().getText();
-    String open = messages.text("question.title", "");
-    return Block.Header.of(
-        messages.text(
-            "closed.title." + outcome,
-            asked.startsWith(open) ? asked.substring(open.length()) : asked));
+    String title = header.getText().getText();
+    String id = String.valueOf(header.getBlockId());
+    String asked =
+        id.startsWith(ApprovalRequestMessage.TITLE)
+            ? title.substring(Integer.parseInt(id.substring(ApprovalRequestMessage.TITLE.length())))
+            : postedEarlier("question.title", title).orElse(title);
+    return Block.Header.of(messages.text("closed.title." + outcome, asked));
+  }
+
+  /** An earlier release gave its blocks no ids. */
+  private Optional<String> postedEarlier(String key, String text) {
+    return EarlierViews.after(messages.text(key, ""), Text.unkeyed(text));
   }
 
   private String decision(RunView view, ApprovalRequestKey key, String outcome) {

@@ -53,7 +53,10 @@ public final class DrillText {
 
   /** Why it ended. */
   public static String ending(DrillProgress.Ending ending, Wording words) {
-    return words.text("drill.ended." + ending.why().word(), Text.unkeyed(ending.detail()));
+    boolean failed = ending.why() == DrillProgress.Why.INJECT_FAILED;
+    return words.text(
+        "drill.ended." + ending.why().word(),
+        failed ? Text.unkeyed(ending.detail()) : ending.detail());
   }
 
   private static String stage(DrillProgress drill, Wording words) {

@@ -2,6 +2,7 @@ package dev.tasuki.incidents.model;
 
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.CleanUp;
+import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -84,11 +84,9 @@ public record IncidentRun(
     }
   }
 
-  /** How it ended, without its state in front. An earlier release stored only the English. */
+  /** How it ended, without its state in front. */
   public Text result() {
-    return nowText
-        .argumentOf("now.ended", 1)
-        .orElseGet(() -> Text.unkeyed(now.replaceFirst("^" + Pattern.quote(state + ": "), "")));
+    return EarlierViews.result(state, nowText);
   }
 
   public boolean open() {
@@ -145,7 +143,7 @@ public record IncidentRun(
         changes,
         answers,
         evidence,
-        Optional.empty(),
+        unattended,
         Text.EMPTY);
   }
 
@@ -166,7 +164,7 @@ public record IncidentRun(
         List.of(),
         List.of(),
         List.of(),
-        Optional.empty(),
+        unattended,
         nowText);
   }
 

@@ -92,11 +92,15 @@ public final class IncidentWords {
         + what;
   }
 
-  public static String obstacle(IncidentView.Obstacle obstacle, Locale language) {
-    return with(
-        Messages.of(IncidentWords.class, language)
-            .text("obstacle." + obstacle.cause().word(), obstacle.id(), obstacle.run()),
-        obstacle.text());
+  public static Text obstacle(IncidentView.Obstacle obstacle) {
+    Text what =
+        switch (obstacle.cause()) {
+          case RUN -> Text.of("obstacle.run", obstacle.id());
+          case DEBT -> Text.of("obstacle.debt", obstacle.id(), obstacle.run());
+          case LEFTOVER -> Text.of("obstacle.leftover", obstacle.id());
+          case DUTY -> Text.of("obstacle.duty", obstacle.id());
+        };
+    return obstacle.text().isEmpty() ? what : Text.join(": ", what, obstacle.text());
   }
 
   public static String phase(IncidentPhase phase, Locale language) {

@@ -186,7 +186,7 @@ public final class ReportText {
 
   private Stream<String> left() {
     return Wording.all(
-        report.left().stream().map(it -> IncidentWords.obstacle(it, words.language())),
+        report.left().stream().map(it -> IncidentWords.obstacle(it).in(words.language())),
         words.missing(report.missing()),
         report.prevention().stream().filter(it -> it.done().isEmpty()).map(words::todo));
   }

@@ -140,7 +140,7 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
                         !view.phase().active()
                             || it.cause() == IncidentView.Cause.DEBT
                             || it.cause() == IncidentView.Cause.LEFTOVER)
-                .map(it -> IncidentWords.obstacle(it, words.language())),
+                .map(it -> IncidentWords.obstacle(it).in(words.language())),
             words.missing(view.missingFields()),
             view.signature().stream()
                 .map(it -> words.text("signed", it.by(), it.at(), it.revision()))));

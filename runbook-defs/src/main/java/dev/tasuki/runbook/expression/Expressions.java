@@ -12,6 +12,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Values;
 import java.util.ArrayList;
 import java.util.List;
@@ -279,9 +280,11 @@ public final class Expressions {
   private static RunbookException invalid(
       String text, String complaint, @Nullable Throwable cause) {
     String shown = ShortText.of(text, 201);
-    String message = "the expression \"" + shown + "\" has no value: " + complaint;
-    return cause == null
-        ? new RunbookException(RunbookError.EXPRESSION_INVALID, message)
-        : new RunbookException(RunbookError.EXPRESSION_INVALID, message, cause);
+    RunbookException invalid =
+        new RunbookException(
+            RunbookError.EXPRESSION_INVALID,
+            Text.of("expression-no-value", shown, Text.unkeyed(complaint)));
+    invalid.initCause(cause);
+    return invalid;
   }
 }

@@ -9,6 +9,7 @@ import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.definition.TriggerStart;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -70,7 +71,7 @@ public final class TriggerMatcher {
    * @param matches in the order of the triggers
    * @param failures why a trigger that fits starts nothing: what the alert lacks, in one sentence
    */
-  public record Found(List<Match> matches, List<String> failures) {
+  public record Found(List<Match> matches, List<Text> failures) {
     public Found {
       matches = List.copyOf(matches);
       failures = List.copyOf(failures);
@@ -99,7 +100,7 @@ public final class TriggerMatcher {
       boolean otherwise) {
     Bindings bindings = Bindings.of(Map.of("alert", alert));
     List<Match> matches = new ArrayList<>();
-    List<String> failures = new ArrayList<>();
+    List<Text> failures = new ArrayList<>();
     for (Trigger trigger : runbook.triggers()) {
       if (!hears(trigger, source) || trigger.otherwise() != otherwise) {
         continue;
@@ -109,7 +110,7 @@ public final class TriggerMatcher {
           matches.add(match(runbook, trigger, alert, bindings));
         }
       } catch (RunbookException e) {
-        failures.add(String.valueOf(e.getMessage()));
+        failures.add(e.text());
       }
     }
     return new Found(matches, failures);

@@ -3,6 +3,7 @@ package dev.tasuki.runs.view;
 import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.Text;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,12 +13,14 @@ import java.util.regex.Pattern;
  * place that reads the words of a run's texts, and they are the words of those releases. A text
  * that has a key is returned as it is.
  */
-final class EarlierViews {
+public final class EarlierViews {
   /** The last command counts: the reason in front of it is whatever somebody typed. */
   private static final Pattern RESUME =
       Pattern.compile(
           "(.*)\\. To go on: (tasuki resume (?:--all|--target \\S+|[^\\s-]\\S*?))(\\. .*)?",
           Pattern.DOTALL);
+
+  private static final Pattern FIELD = Pattern.compile("field (\\S+) .*");
 
   private EarlierViews() {}
 
@@ -80,7 +83,44 @@ final class EarlierViews {
         .orElse(undo);
   }
 
-  private static Optional<String> after(String beginning, Text text) {
+  /** The differences of a stale approval, and the wrong fields of a form. */
+  public static Text refusal(Text refusal) {
+    if (!refusal.isUnkeyed()) {
+      return refusal;
+    }
+    List<Text> lines = RefusalLines.of(refusal).stream().map(EarlierViews::refusalLine).toList();
+    return lines.stream().allMatch(Text::isUnkeyed)
+        ? refusal
+        : Text.beside(refusal.english(), Text.join("\n", lines));
+  }
+
+  private static Text refusalLine(Text line) {
+    Matcher field = FIELD.matcher(line.english());
+    return field.matches()
+        ? RefusalLines.aboutField(field.group(1), line.english())
+        : after("was: ", line)
+            .map(value -> Text.of("was", value))
+            .or(() -> after("is: ", line).map(value -> Text.of("is", value)))
+            .orElse(line);
+  }
+
+  /** How a run ended, with its state in front. */
+  public static String ending(String state, Text now) {
+    if (!now.isUnkeyed() || now.english().startsWith(state)) {
+      return now.english();
+    }
+    return now.isEmpty() ? state : state + ": " + now;
+  }
+
+  /** How a run ended, without its state in front. */
+  public static Text result(String state, Text now) {
+    return now.argumentOf("now.ended", 1)
+        .or(() -> after(state + ": ", now).map(Text::unkeyed))
+        .orElse(now);
+  }
+
+  /** What follows those words in a text that has no key; empty if it begins otherwise. */
+  public static Optional<String> after(String beginning, Text text) {
     return text.isUnkeyed() && text.english().startsWith(beginning)
         ? Optional.of(text.english().substring(beginning.length()))
         : Optional.empty();

@@ -5,6 +5,7 @@ import dev.tasuki.runbook.testing.RunbookTestAlert;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.runbook.trigger.TriggerMatcher.Match;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -35,7 +36,7 @@ public final class AskedTriggers {
           TriggerMatcher.match(
               runbook.definition(), alert.source(), alert.seen(test.begins()), otherwise);
       found.matches().forEach(match -> starts.add(start(match)));
-      failures.addAll(found.failures());
+      failures.addAll(Text.inEnglish(found.failures()));
     }
     return new Found(starts, failures);
   }

@@ -64,6 +64,17 @@ public sealed interface Block {
     }
   }
 
+  /** A header or a section that is found again in the posted message, by its id. */
+  record Named(String type, @JsonProperty("block_id") String id, Text text) implements Block {
+    public static Named header(String id, String text) {
+      return new Named("header", id, Text.plain(text, Header.LONGEST));
+    }
+
+    public static Named section(String id, String markdown) {
+      return new Named("section", id, Text.markdown(markdown, Section.LONGEST));
+    }
+  }
+
   /** Text in parts, in which nothing is markup. */
   record RichText(List<Paragraph> elements) implements Block {
     public RichText {

@@ -24,6 +24,12 @@ import java.util.stream.Stream;
 
 /** The message of an open approval request: what would be done to what, and the two buttons. */
 public final class ApprovalRequestMessage {
+  /** Id of the block that mentions the approvers. */
+  public static final String CALL = "call";
+
+  /** Id of the header, followed by the offset at which the author's words begin in it. */
+  public static final String TITLE = "title:";
+
   private static final int MOST_STEPS = 40;
   private static final int LONGEST_WINDOW = 40_000;
   private static final int LONGEST = 300;
@@ -63,12 +69,12 @@ public final class ApprovalRequestMessage {
   private List<Block> blocks(RunView view, RunView.Question question, boolean whole) {
     List<Block> blocks = new ArrayList<>();
     String title = messages.text("question.title", question.ask());
-    blocks.add(Block.Header.of(title));
+    blocks.add(Block.Named.header(TITLE + messages.text("question.title", "").length(), title));
     if (title.length() > Block.Header.LONGEST) {
       blocks.add(Block.Section.of(SlackText.line(question.ask(), 2 * LONGEST)));
     }
     blocks.add(Block.Section.of(effect(view, question)));
-    call(view, question).map(Block.Section::of).ifPresent(blocks::add);
+    call(view, question).map(call -> Block.Named.section(CALL, call)).ifPresent(blocks::add);
     blocks.add(Block.Section.ofFields(fields(view, question)));
     Lines.section(differences(question), messages, LONGEST_BESIDE).ifPresent(blocks::add);
     List<Block> last = new ArrayList<>();

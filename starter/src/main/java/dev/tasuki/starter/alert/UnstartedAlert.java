@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.notice.Notice;
 import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,7 +38,7 @@ record UnstartedAlert(
     // Which label is missing or which expression fails, but no value of this one alert.
     String fault =
         why.error() == RunbookError.EXPRESSION_INVALID
-            ? message().split(" has no value: ", 2)[0]
+            ? why.text().argumentOf("expression-no-value", 0).map(Text::english).orElse(message())
             : target;
     return List.of(integration, alert.name(), runbook, outcome, fault);
   }

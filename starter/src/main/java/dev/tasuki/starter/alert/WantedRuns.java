@@ -25,6 +25,7 @@ import dev.tasuki.starter.run.RunIds;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -95,7 +96,7 @@ final class WantedRuns {
     for (StartableRunbook runbook : runbooks.all()) {
       String id = runbook.definition().id();
       Triggered triggered = runbook.match(alert.source(), seen, otherwise);
-      for (String failure : triggered.failures()) {
+      for (Text failure : triggered.failures()) {
         unstarted.add(
             new UnstartedAlert(
                 alert,

@@ -3,7 +3,7 @@ package dev.tasuki.starter.api;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.ApiProblem;
-import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.runs.view.RefusalLines;
 import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpResponse;
@@ -22,9 +22,9 @@ final class HttpProblems {
 
   static MutableHttpResponse<ApiProblem> of(RunbookException e) {
     HttpStatus status = status(e.error());
-    List<String> lines = String.valueOf(e.getMessage()).lines().toList();
-    String detail = lines.isEmpty() ? e.error().meaning() : lines.getFirst();
-    return of(status, e.error(), detail, Decisions.differences(e));
+    List<Text> lines = RefusalLines.of(e.text());
+    String detail = lines.isEmpty() ? e.error().meaning() : lines.getFirst().english();
+    return of(status, e.error(), detail, lines.stream().skip(1).toList());
   }
 
   static MutableHttpResponse<ApiProblem> of(

@@ -25,7 +25,6 @@ import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.Absences;
 import dev.tasuki.starter.run.FilledIn;
 import dev.tasuki.starter.run.RunOccasions;
-import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortList;
@@ -195,15 +194,6 @@ public final class Decisions {
     return temporal.review(run);
   }
 
-  /**
-   * The lines in which the answered approval request differs from the open one; empty for any
-   * other.
-   */
-  public static List<Text> differences(RunbookException refusal) {
-    return Text.beside(
-        TemporalFailures.differences(refusal), refusal.text().parts().stream().skip(1).toList());
-  }
-
   private Answer send(Person person, String run, DecisionRequest request) {
     checkClick(request.clickId());
     TemporalRuns.Known known = present(person, allowed(person, Verb.DECIDE, run));
@@ -269,24 +259,16 @@ public final class Decisions {
     }
     Question question = open.get();
     if (request.revision() < 1 || !PREFIX.matcher(hex).matches()) {
-      throw changed(
-          "the decision does not say which approval request it answers; show the run, then send revision"
-              + " and digest (at least 8 hexadecimal digits) of what you saw",
-          question);
+      throw changed(Text.of("decision-does-not"), question);
     }
     if (!bare(question.digest()).startsWith(hex)) {
-      throw changed(
-          "the decision is about digest \""
-              + hex
-              + "\", and the open approval request has another;"
-              + " read it, then decide again",
-          question);
+      throw changed(Text.of("decision-about-digest", hex), question);
     }
     return question.digest();
   }
 
-  private static RunbookException changed(String what, Question open) {
-    List<Text> lines = new ArrayList<>(List.of(Text.unkeyed(what)));
+  private static RunbookException changed(Text what, Question open) {
+    List<Text> lines = new ArrayList<>(List.of(what));
     lines.add(Text.of("open-now-revision", open.revision(), open.digest()));
     lines.add(Text.of("request.asks", Bounded.line(open.ask(), 300)));
     lines.addAll(

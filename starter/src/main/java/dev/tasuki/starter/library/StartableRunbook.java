@@ -7,6 +7,7 @@ import dev.tasuki.runbook.definition.TriggerStart;
 import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -78,7 +79,7 @@ public interface StartableRunbook {
    *
    * @param failures why triggers that fit start nothing
    */
-  record Triggered(List<TriggerMatch> matches, List<String> failures) {
+  record Triggered(List<TriggerMatch> matches, List<Text> failures) {
     public Triggered {
       matches = List.copyOf(matches);
       failures = List.copyOf(failures);

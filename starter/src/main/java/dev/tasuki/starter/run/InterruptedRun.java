@@ -60,7 +60,7 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         last.outputs(),
         last.bundle(),
         last.answers(),
-        Optional.empty(),
+        last.triage(),
         wrong,
         now,
         notes);

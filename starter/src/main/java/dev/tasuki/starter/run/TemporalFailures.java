@@ -2,12 +2,13 @@ package dev.tasuki.starter.run;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.failure.ApplicationFailure;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -78,30 +79,21 @@ public final class TemporalFailures {
   static Optional<RunbookException> refusal(Throwable failure) {
     for (Throwable at = failure; at != null; at = at.getCause()) {
       if (at instanceof ApplicationFailure refused) {
-        return refusal(refused.getOriginalMessage());
+        return read(refused);
       }
     }
     return Optional.empty();
   }
 
-  private static Optional<RunbookException> refusal(String message) {
-    Matcher matcher = REFUSAL.matcher(message);
+  private static Optional<RunbookException> read(ApplicationFailure refused) {
+    Matcher matcher = REFUSAL.matcher(refused.getOriginalMessage());
     if (!matcher.matches()) {
       return Optional.empty();
     }
-    return RunbookError.byId(matcher.group(1))
-        .map(error -> new RunbookException(error, matcher.group(2)));
-  }
-
-  /** The lines of a refusal behind its first one: what differs. */
-  public static List<String> differences(RunbookException refusal) {
-    return String.valueOf(refusal.getMessage())
-        .lines()
-        .skip(1)
-        .map(line -> line.strip())
-        .map(line -> line.startsWith("- ") ? line.substring(2) : line)
-        .filter(line -> !line.isEmpty())
-        .toList();
+    Text sent =
+        refused.getDetails().getSize() == 0 ? Text.EMPTY : refused.getDetails().get(Text.class);
+    Text why = EarlierViews.refusal(Text.beside(matcher.group(2), sent));
+    return RunbookError.byId(matcher.group(1)).map(error -> new RunbookException(error, why));
   }
 
   private static Optional<RunbookException> ofCall(RuntimeException failure, String run) {

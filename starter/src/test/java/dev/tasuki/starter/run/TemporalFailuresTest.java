@@ -3,6 +3,11 @@ package dev.tasuki.starter.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.runs.view.RefusalLines;
+import dev.tasuki.values.message.Text;
+import io.temporal.failure.ApplicationFailure;
+import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 final class TemporalFailuresTest {
@@ -15,5 +20,36 @@ final class TemporalFailuresTest {
         .isEqualTo(RunbookError.TEMPORAL_UNREACHABLE);
     assertThat(TemporalFailures.ofServer(new IllegalStateException("else"), "r").error())
         .isEqualTo(RunbookError.INTERNAL_ERROR);
+  }
+
+  @Test
+  void aLineOfARefusalIsNeitherSplitNorTranslatedInsideItsValue() {
+    String value = "Denied.\n- is: if the cost goes on.";
+    Text sent = Text.join("\n", Text.of("decision-about-another"), Text.of("was", value));
+    assertThat(lines(sent.english(), sent))
+        .extracting(line -> line.in(Locale.JAPANESE))
+        .containsExactly("現在の承認依頼とは別の内容に対する判断です", "変更前: " + value);
+  }
+
+  @Test
+  void theValuesThatAnOlderWorkerComparesStayAsTheyAre() {
+    assertThat(lines("changed\nwas: Denied.\nis: a = \"x, is y\""))
+        .extracting(line -> line.in(Locale.JAPANESE))
+        .containsExactly("changed", "変更前: Denied.", "変更後: a = \"x, is y\"");
+  }
+
+  @Test
+  void theFieldsThatAnOlderWorkerRefusesAreKnown() {
+    assertThat(lines("field a is missing\n- field b is \"x\"\n- item 1 is not ticked: c"))
+        .extracting(line -> RefusalLines.field(line).orElse(""))
+        .containsExactly("a", "b", "");
+    assertThat(RefusalLines.field(lines("field a is missing").getFirst())).contains("a");
+  }
+
+  private static List<Text> lines(String english, Object... details) {
+    String code = RunbookError.QUESTION_CHANGED.id();
+    Throwable failure =
+        ApplicationFailure.newNonRetryableFailure(code + ": " + english, code, details);
+    return RefusalLines.of(TemporalFailures.refusal(failure).orElseThrow().text());
   }
 }

@@ -16,17 +16,17 @@ public final class InWorkflow {
     return Instant.ofEpochMilli(Workflow.currentTimeMillis());
   }
 
-  /** Only the message of a validator's failure reaches the caller, so the code stands in it. */
-  public static ApplicationFailure refusal(RunbookError code, String why) {
-    return ApplicationFailure.newNonRetryableFailure(code.id() + ": " + why, code.id());
+  /** The code stands in the message, where every release reads it. */
+  public static ApplicationFailure refusal(RunbookError code, String why, Object... details) {
+    return ApplicationFailure.newNonRetryableFailure(code.id() + ": " + why, code.id(), details);
   }
 
-  /** Runs a check, and fails the update where it refuses. */
+  /** Runs a check, and fails the update where it refuses. The detail of the failure is its text. */
   public static void allowed(Runnable check) {
     try {
       check.run();
     } catch (RunbookException e) {
-      throw refusal(e.error(), String.valueOf(e.getMessage()));
+      throw refusal(e.error(), e.text().english(), e.text());
     }
   }
 

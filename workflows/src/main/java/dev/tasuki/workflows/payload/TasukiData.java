@@ -5,10 +5,14 @@ import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.json.Json;
 import io.temporal.api.common.v1.Payload;
+import io.temporal.api.failure.v1.Failure;
 import io.temporal.common.converter.CodecDataConverter;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DefaultDataConverter;
+import io.temporal.common.converter.FailureConverter;
 import io.temporal.common.converter.JacksonJsonPayloadConverter;
+import io.temporal.failure.DefaultFailureConverter;
+import io.temporal.internal.worker.WorkflowExecutionException;
 import io.temporal.payload.codec.PayloadCodec;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +65,8 @@ public final class TasukiData {
   /** The first half of a converter: between values and JSON. */
   public static DataConverter json() {
     return DefaultDataConverter.newDefaultInstance()
-        .withPayloadConverterOverrides(new ViewsWhole(Json.mapper()));
+        .withPayloadConverterOverrides(new ViewsWhole(Json.mapper()))
+        .withFailureConverter(new RefusalsWhole());
   }
 
   /** The second half: stores large values, and reads what is stored or encrypted. */
@@ -79,6 +84,23 @@ public final class TasukiData {
     public Optional<Payload> toData(Object value) {
       Optional<Payload> data = super.toData(value);
       return value instanceof RunView ? data.map(ClaimCheck::whole) : data;
+    }
+  }
+
+  /** A validator's refusal comes converted already. A second conversion would drop its details. */
+  private static final class RefusalsWhole implements FailureConverter {
+    private final FailureConverter plain = new DefaultFailureConverter();
+
+    @Override
+    public Failure exceptionToFailure(Throwable thrown, DataConverter data) {
+      return thrown instanceof WorkflowExecutionException converted
+          ? converted.getFailure()
+          : plain.exceptionToFailure(thrown, data);
+    }
+
+    @Override
+    public RuntimeException failureToException(Failure failure, DataConverter data) {
+      return plain.failureToException(failure, data);
     }
   }
 }

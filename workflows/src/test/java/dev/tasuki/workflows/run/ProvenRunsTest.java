@@ -11,10 +11,13 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.HistoryKeys;
+import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.runs.view.RefusalLines;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.interpreter.Copy;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;
@@ -35,6 +38,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -131,6 +135,30 @@ final class ProvenRunsTest extends OnTestServer {
             why ->
                 assertThat(why.getOriginalMessage())
                     .startsWith(RunbookError.SIGNATURE_REFUSED.id() + ": "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theDifferencesOfAStaleApprovalReachItsCallerAsData(boolean withKey) {
+    if (!withKey) {
+      temporal.close();
+      temporal = environment(600);
+      work();
+    }
+    WorkflowStub run = start(GATED, ID, false);
+    DecisionRecord seen = approval(await(run, view -> !view.questions().isEmpty()), "click");
+    DecisionRecord stale = Copy.of(seen).with("revision", 7).with("digest", "sha256:0").result();
+    assertThatThrownBy(() -> send(run, KEYS.signer().sign(stale), "click"))
+        .cause()
+        .isInstanceOfSatisfying(
+            ApplicationFailure.class,
+            why -> {
+              Text text = why.getDetails().get(Text.class);
+              assertThat(why.getOriginalMessage())
+                  .isEqualTo(RunbookError.QUESTION_CHANGED.id() + ": " + text.english());
+              assertThat(RefusalLines.of(text).get(1).in(Locale.JAPANESE))
+                  .startsWith("変更後: 依頼内容 = ");
+            });
   }
 
   /** Breaks if the format changes, or how calls are counted. */

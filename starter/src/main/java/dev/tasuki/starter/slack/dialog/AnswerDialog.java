@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
+import dev.tasuki.runs.view.RefusalLines;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
@@ -11,6 +12,7 @@ import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.slack.run.StepReference;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,14 +69,9 @@ record AnswerDialog(RunService service) {
     } catch (RunbookException e) {
       // Only the run knows the bounds of its fields; it names each field that is wrong in a line.
       Map<String, String> mistakes = new TreeMap<>();
-      for (String line : String.valueOf(e.getMessage()).split("\n- ", -1)) {
-        form.fields().stream()
-            .filter(field -> line.startsWith("field " + field.name() + " "))
-            .forEach(
-                field ->
-                    mistakes.put(
-                        ParameterFields.idOf(field.name()),
-                        ErrorText.of(e.error(), line, visit.language())));
+      for (Text line : RefusalLines.of(e.text())) {
+        String why = ErrorText.of(e.error(), line.english(), visit.language());
+        RefusalLines.field(line).ifPresent(name -> mistakes.put(ParameterFields.idOf(name), why));
       }
       if (mistakes.isEmpty()) {
         throw e;

@@ -33,12 +33,11 @@ public final class Declined extends RuntimeException {
 
   /** Any other refusal, in the same form. */
   public static String markup(RunbookException refusal, Messages texts) {
-    return texts.text(
-        "refused",
-        SlackText.lines(
-            ErrorText.of(refusal.error(), String.valueOf(refusal.getMessage()), texts.language()),
-            2000),
-        refusal.error().id());
+    String why =
+        refusal.text().isUnkeyed()
+            ? ErrorText.of(refusal.error(), refusal.text().english(), texts.language())
+            : refusal.text().in(texts.language());
+    return texts.text("refused", SlackText.lines(why, 2000), refusal.error().id());
   }
 
   /** For the audit. */

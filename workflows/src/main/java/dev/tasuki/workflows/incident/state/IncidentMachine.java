@@ -244,7 +244,8 @@ public final class IncidentMachine {
                 it ->
                     it.kind() == kind && it.subject().equals(way.word()) && it.text().equals(text));
     if (!text.isEmpty() && !known && memory.closed.isEmpty()) {
-      incident.log(kind, "", way.word(), text, text.equals(people.english()) ? people : Text.EMPTY);
+      Text cut = people.cut(500);
+      incident.log(kind, "", way.word(), text, text.equals(cut.english()) ? cut : Text.EMPTY);
     }
   }
 

@@ -38,12 +38,11 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Hands each command to its part. A part checks it, and gives back what it does if it counts. */
@@ -191,17 +190,10 @@ final class IncidentOrders {
   private void requireNothingOpen(Person person) {
     List<IncidentView.Obstacle> obstacles = obstacles(person.name());
     if (!obstacles.isEmpty()) {
-      throw new RunbookException(
-          RunbookError.CLOSING_REFUSED,
-          Stream.concat(
-                  Stream.of("the incident has open items; end or settle them first"),
-                  ShortList.of(
-                      obstacles.stream()
-                          .map(it -> IncidentWords.obstacle(it, Locale.ENGLISH))
-                          .toList(),
-                      LINKS)
-                      .stream())
-              .collect(Collectors.joining("\n- ")));
+      List<Text> open = obstacles.stream().map(IncidentWords::obstacle).toList();
+      List<Text> lines = new ArrayList<>(ShortList.ofTexts(open, LINKS));
+      lines.addFirst(Text.of("something-is-still-open-end-or-settle-it-first"));
+      throw new RunbookException(RunbookError.CLOSING_REFUSED, Text.join("\n- ", lines));
     }
   }
 

@@ -5,6 +5,7 @@ import dev.tasuki.incidents.model.IncidentRecord;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.text.Bookkeeping;
+import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.message.Text;
@@ -13,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The runs of an incident. What is new in a run's word goes to the log, once. */
@@ -72,11 +72,7 @@ final class JoinedRuns {
           Kind.RUN_ENDED,
           "",
           run.id(),
-          run.now().startsWith(run.state())
-              ? run.now()
-              : Stream.of(run.state(), run.now())
-                  .filter(it -> !it.isEmpty())
-                  .collect(Collectors.joining(": ")),
+          EarlierViews.ending(run.state(), run.nowText()),
           run.nowText());
       bound();
     }

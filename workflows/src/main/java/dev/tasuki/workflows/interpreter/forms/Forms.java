@@ -7,8 +7,10 @@ import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.parameter.ParameterValues;
+import dev.tasuki.runbook.parameter.ParameterValues.Complaint;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.runs.view.RefusalLines;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
@@ -98,21 +100,21 @@ public final class Forms {
   }
 
   private static void checkFields(FormMemory form, AnswerRecord answer) {
-    List<String> wrong =
-        new ArrayList<>(
-            ParameterValues.check(form.fields, answer.fields()).complaints().stream()
-                .map(complaint -> complaint.text().replace("parameter ", "field "))
-                .toList());
+    List<Text> wrong = new ArrayList<>();
+    for (Complaint complaint : ParameterValues.check(form.fields, answer.fields()).complaints()) {
+      String said = complaint.text().replaceFirst("parameter ", "field ");
+      wrong.add(RefusalLines.aboutField(complaint.parameter(), said));
+    }
     List<Integer> missing =
         IntStream.rangeClosed(1, form.checklist.size())
             .boxed()
             .filter(number -> !answer.ticked().contains(number))
             .toList();
     for (int number : missing) {
-      wrong.add("item " + number + " is not ticked: " + form.checklist.get(number - 1));
+      wrong.add(Text.of("item-not-ticked", number, form.checklist.get(number - 1)));
     }
     if (!wrong.isEmpty()) {
-      throw new RunbookException(RunbookError.PARAMETER_INVALID, String.join("\n- ", wrong));
+      throw new RunbookException(RunbookError.PARAMETER_INVALID, Text.join("\n- ", wrong));
     }
   }
 

@@ -290,9 +290,10 @@ final class ApprovalRequests {
     gate.revision++;
     gate.state = GateMemory.State.OPEN;
     gate.opened = Optional.of(run.now);
-    List<String> lines = new ArrayList<>();
-    lines.add(Text.of("question", gate.ask).english());
-    run.alertOver().map(Text::english).ifPresent(lines::add);
+    List<Text> sentences =
+        Stream.concat(Stream.of(Text.of("question", gate.ask)), run.alertOver().stream()).toList();
+    sentences.forEach(sentence -> gate.askedTexts.put(sentence.english(), sentence));
+    List<String> lines = new ArrayList<>(Text.inEnglish(sentences));
     gate.parts.forEach(part -> lines.addAll(Approvals.lines(part)));
     gate.asides = approvals.asides(node, gate.parts);
     gate.asides.forEach(aside -> lines.addAll(Approvals.lines(aside)));

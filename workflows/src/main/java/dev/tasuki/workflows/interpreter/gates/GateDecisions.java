@@ -53,7 +53,8 @@ final class GateDecisions {
     GateMemory gate = run.memory.gates.get(path);
     if (gate == null || gate.revision == 0) {
       throw new RunbookException(
-          RunbookError.QUESTION_CLOSED, Text.of("run-asks-nothing", path, openQuestions()));
+          RunbookError.QUESTION_CLOSED,
+          Text.of("run-asks-nothing", path, Text.unkeyed(openQuestions())));
     }
     if (gate.state == GateMemory.State.OPEN
         && (decision.revision() != gate.revision || !decision.digest().equals(gate.digest))) {
@@ -116,17 +117,20 @@ final class GateDecisions {
             .reduce((_, last) -> last)
             .orElse(decision.revision());
     List<String> then = gate.asked.getOrDefault(shown, List.of());
-    List<String> differing = new ArrayList<>();
-    then.stream().filter(l -> !now.contains(l)).forEach(l -> differing.add("was: " + l));
-    now.stream().filter(l -> !then.contains(l)).forEach(l -> differing.add("is: " + l));
-    String lines = String.join("\n", ShortList.of(differing, DIFFERENCES));
+    List<Text> differing = new ArrayList<>();
+    then.stream()
+        .filter(l -> !now.contains(l))
+        .forEach(l -> differing.add(Text.of("was", gate.askedText(l))));
+    now.stream()
+        .filter(l -> !then.contains(l))
+        .forEach(l -> differing.add(Text.of("is", gate.askedText(l))));
     Text what =
         gate.asked.containsKey(shown) && shown != gate.revision
             ? Text.of("decision-about-revision", shown)
             : Text.of("decision-about-another");
-    return new RunbookException(
-        RunbookError.QUESTION_CHANGED,
-        Text.of("open-revision-look", what, gate.revision, lines.isEmpty() ? "" : "\n" + lines));
+    List<Text> lines = new ArrayList<>(ShortList.ofTexts(differing, DIFFERENCES));
+    lines.addFirst(Text.of("open-revision-look-at", what, gate.revision));
+    return new RunbookException(RunbookError.QUESTION_CHANGED, Text.join("\n", lines));
   }
 
   private Text closed(String path, GateMemory gate) {

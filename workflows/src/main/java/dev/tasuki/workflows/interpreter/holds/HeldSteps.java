@@ -59,7 +59,8 @@ public final class HeldSteps {
     }
     if (run.memory.outcome.isPresent()) {
       throw new RunbookException(
-          RunbookError.NOT_HELD, Text.of("refused.over", run.memory.outcome.get().word()));
+          RunbookError.NOT_HELD,
+          Text.of("refused.over", Text.unkeyed(run.memory.outcome.get().word())));
     }
     boolean abort = command.wayOn() == WayOn.ABORT;
     if (!(abort && command.step().isEmpty()) && !asksAgain(command)) {
@@ -96,7 +97,8 @@ public final class HeldSteps {
     Optional<Hold> hold = step == null ? Optional.empty() : step.hold;
     if (hold.isEmpty()) {
       throw new RunbookException(
-          RunbookError.NOT_HELD, Text.of("refused.held", command.step(), heldSteps()));
+          RunbookError.NOT_HELD,
+          Text.of("refused.held", command.step(), Text.unkeyed(heldSteps())));
     }
     if (hold.get().revision() != command.revision()) {
       throw new RunbookException(

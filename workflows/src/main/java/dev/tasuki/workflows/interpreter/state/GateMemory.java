@@ -65,6 +65,9 @@ public final class GateMemory {
   /** Revision → lines of what was asked, to tell users what changed since. */
   public SortedMap<Integer, List<String>> asked = new TreeMap<>();
 
+  /** Those of the lines that are sentences, by their English. The others are data. */
+  public SortedMap<String, Text> askedTexts = new TreeMap<>();
+
   /** Revision → its digest. */
   public SortedMap<Integer, String> digests = new TreeMap<>();
 
@@ -226,5 +229,10 @@ public final class GateMemory {
     resetSince = false;
     voided = Optional.empty();
     voidedText = Text.EMPTY;
+  }
+
+  /** A line of what was asked, for any language. */
+  public Text askedText(String line) {
+    return askedTexts.getOrDefault(line, Text.literal(line));
   }
 }

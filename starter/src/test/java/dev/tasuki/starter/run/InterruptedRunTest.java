@@ -1,0 +1,65 @@
+package dev.tasuki.starter.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.Triage;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class InterruptedRunTest {
+  @Test
+  void aDiagnosisOfATriageThatWasEndedFromOutsideStillOffersNoShortenedDuration() {
+    Triage triage = new Triage("triage:prod-a:1", List.of("PT1M"));
+    RunView last =
+        new RunView(
+            "r:prod-a:1",
+            "first",
+            "r",
+            "R",
+            "",
+            Target.none(),
+            new Person("dai", List.of()),
+            Mode.DIAGNOSE,
+            "",
+            new TreeMap<>(Map.of("node", "n1", "watch", "PT1M")),
+            Optional.empty(),
+            Instant.EPOCH,
+            Optional.empty(),
+            RunState.RUNNING,
+            "",
+            List.of(),
+            "",
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            new TreeMap<>(),
+            Optional.empty(),
+            List.of(),
+            Optional.of(triage),
+            Text.EMPTY,
+            Text.EMPTY,
+            List.of());
+
+    RunView ended =
+        new InterruptedRun(last, JournaledAttempts.Found.only("none"))
+            .ended(RunState.ABORTED, Instant.EPOCH, "terminated");
+
+    assertThat(ended.triage()).contains(triage);
+    assertThat(ended.parametersForExecution()).containsOnlyKeys("node");
+  }
+}
