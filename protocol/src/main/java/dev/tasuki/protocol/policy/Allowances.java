@@ -8,6 +8,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -79,9 +80,7 @@ public final class Allowances {
 
   private static RunbookException outOfScope(Person client, String key, String value) {
     return new RunbookException(
-        RunbookError.NOT_ALLOWED,
-        "\"%s\" has no \"%s\" among its %s; they stand under api.clients in tasuki.yml"
-            .formatted(client.name(), value, key));
+        RunbookError.NOT_ALLOWED, Text.of("client.scope", client.name(), value, key));
   }
 
   public boolean may(Person person, Verb verb, String runbook, String environment) {

@@ -18,6 +18,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.TerminalText;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -125,7 +126,7 @@ public final class IncidentNames {
     if (opening.drill() && place.isPlace() && !configuration.incidents().forDrills(place.name())) {
       throw new RunbookException(
           RunbookError.INCIDENT_REFUSED,
-          "the incident is a drill, and \"%s\" is not marked for drills".formatted(place.name()));
+          Text.of("the-incident-is-a-drill-and-is-not-marked", place.name()));
     }
   }
 
@@ -161,17 +162,16 @@ public final class IncidentNames {
         && !name.equals(restrictedTo)
         && !people.groupsOf(name, now).contains(restrictedTo)) {
       throw new RunbookException(
-          RunbookError.INCIDENT_REFUSED,
-          "the incident is restricted to \"%s\"; name only its members".formatted(restrictedTo));
+          RunbookError.INCIDENT_REFUSED, Text.of("incident.members-only", restrictedTo));
     }
   }
 
   private static RunbookException unknown(String name, Collection<String> known) {
     return new RunbookException(
         RunbookError.PARAMETER_INVALID,
-        "tasuki.yml has no \"%s\" that fits here; expected one of: %s"
-            .formatted(
-                ShortText.of(TerminalText.line(name), 100),
-                ShortText.of(String.join(", ", known), 300)));
+        Text.of(
+            "tasuki-yml-has-no-that-fits-here-expected-one",
+            ShortText.of(TerminalText.line(name), 100),
+            ShortText.of(String.join(", ", known), 300)));
   }
 }

@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.breaker.Breaker.Kind;
 import dev.tasuki.runs.signed.BreakerRecord;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -184,23 +185,18 @@ public record StormBoard(String target, List<AdmittedStart> starts, List<Breaker
                 () ->
                     new RunbookException(
                         RunbookError.SWITCH_REFUSED,
-                        "no breaker of \"%s\" on \"%s\" is open; tasuki breakers lists those that are"
-                            .formatted(order.runbook(), target)));
+                        Text.of("no-breaker-on", order.runbook(), target)));
     if (!order.target().equals(target)) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG,
-          "this order is about target \"%s\", and not \"%s\"".formatted(order.target(), target));
+          RunbookError.USAGE_WRONG, Text.of("order-about-target", order.target(), target));
     }
     if (order.reason().isBlank()) {
-      throw new RunbookException(
-          RunbookError.REASON_MISSING,
-          "to close a breaker needs a reason; say why in one sentence");
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("reason.breaker"));
     }
     if (!order.opened().equals(open.opened())) {
       throw new RunbookException(
           RunbookError.SWITCH_REFUSED,
-          "this order is about a breaker that opened at %s, and the one that is open did at %s; look again, and order anew"
-              .formatted(order.opened(), open.opened()));
+          Text.of("order-about-breaker", order.opened(), open.opened()));
     }
   }
 

@@ -6,6 +6,7 @@ import dev.tasuki.runs.signed.FreezeRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,9 +135,7 @@ public record Switchboard(
         .ifPresent(
             last -> {
               throw new RunbookException(
-                  RunbookError.SWITCH_REFUSED,
-                  "this order is of %s, and the last one that counted of %s; look again, and order anew"
-                      .formatted(order.at(), last.at()));
+                  RunbookError.SWITCH_REFUSED, Text.of("older", order.at(), last.at()));
             });
     if (order.paused()) {
       checkPause(order, open);
@@ -153,8 +152,7 @@ public record Switchboard(
 
   private void checkPause(SwitchRecord order, Optional<PauseEntry> open) {
     if (order.reason().isBlank()) {
-      throw new RunbookException(
-          RunbookError.REASON_MISSING, "to pause needs a reason; say why in one sentence");
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("reason.pause"));
     }
     if (open.filter(line -> line.resumes().isEmpty()).isPresent()) {
       throw new RunbookException(
@@ -164,10 +162,7 @@ public record Switchboard(
               : shown(open.get()).inWords() + ". Nothing was changed.");
     }
     if (paused().size() >= PAUSED) {
-      throw new RunbookException(
-          RunbookError.SWITCH_REFUSED,
-          "%d things are paused already, which is the most; pause everything instead"
-              .formatted(PAUSED));
+      throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("most", PAUSED));
     }
   }
 
@@ -183,9 +178,7 @@ public record Switchboard(
     }
     if (open.get().resumers().contains(order.person().name())) {
       throw new RunbookException(
-          RunbookError.ALREADY_DECIDED,
-          "\"%s\" has resumed everything; a second, other person confirms it"
-              .formatted(order.person().name()));
+          RunbookError.ALREADY_DECIDED, Text.of("second", order.person().name()));
     }
   }
 
@@ -222,29 +215,24 @@ public record Switchboard(
                       "no freeze \"%s\" was declared; declared: %s"
                           .formatted(order.name(), names())));
       if (!order.at().isAfter(declared.at())) {
-        throw new RunbookException(
-            RunbookError.SWITCH_REFUSED, "this order is older than the freeze; order anew");
+        throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("freeze.older"));
       }
       return;
     }
     if (order.reason().isBlank()) {
-      throw new RunbookException(
-          RunbookError.REASON_MISSING, "a freeze needs a reason; say why in one sentence");
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("reason.freeze"));
     }
     if (order.until().filter(until -> !until.isAfter(now)).isPresent()) {
       throw new RunbookException(
-          RunbookError.SWITCH_REFUSED,
-          "it would end at %s, which is past".formatted(order.until().get()));
+          RunbookError.SWITCH_REFUSED, Text.of("freeze.past", order.until().get()));
     }
     if (known.filter(freeze -> on(freeze, now)).isPresent()) {
       throw new RunbookException(
           RunbookError.SWITCH_REFUSED,
-          "a freeze \"%s\" is declared already, by %s; lift it first, or name another"
-              .formatted(order.name(), known.get().person().name()));
+          Text.of("freeze.twice", order.name(), known.get().person().name()));
     }
     if (freezes.size() >= FREEZES) {
-      throw new RunbookException(
-          RunbookError.SWITCH_REFUSED, FREEZES + " freezes are declared, which is the most");
+      throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("freeze.most", FREEZES));
     }
   }
 

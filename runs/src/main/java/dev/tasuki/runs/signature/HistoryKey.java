@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -46,10 +47,7 @@ public final class HistoryKey {
    */
   public HistoryKey(String id, String text, Optional<Instant> retiredFrom) {
     if (!text.strip().matches("[A-Za-z0-9+/]{43}=")) {
-      throw new RunbookException(
-          RunbookError.KEY_UNUSABLE,
-          "the history key \"%s\" is not 32 bytes in base64; make one with: tasuki keys new --history"
-              .formatted(id));
+      throw new RunbookException(RunbookError.KEY_UNUSABLE, Text.of("key-unusable", id));
     }
     byte[] secret = Base64.getDecoder().decode(text.strip());
     this.name =

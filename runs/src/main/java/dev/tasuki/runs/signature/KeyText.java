@@ -2,6 +2,7 @@ package dev.tasuki.runs.signature;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
@@ -47,12 +48,7 @@ public final class KeyText {
           .generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(base64)));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       // Neither the text nor the parser's words about it are passed on.
-      throw new RunbookException(
-          RunbookError.KEY_UNUSABLE,
-          "the private key \""
-              + id
-              + "\" is no Ed25519 key in PKCS#8 (its value is not shown); make one with:"
-              + " tasuki keys new");
+      throw new RunbookException(RunbookError.KEY_UNUSABLE, Text.of("key.private", id));
     }
   }
 

@@ -12,6 +12,7 @@ import dev.tasuki.runbook.trigger.AlertPlace;
 import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.alert.source.ResourceName;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -55,8 +56,7 @@ record AlertTargets(TasukiConfiguration configuration) {
     if (found.size() > 1) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,
-          "\"%s\" fits several targets (%s); let the alert or the trigger name one of them"
-              .formatted(Bounded.line(text, 200), Bounded.line(String.join(", ", found), 300)));
+          Text.of("several", Bounded.line(text, 200), Bounded.line(String.join(", ", found), 300)));
     }
     return found.isEmpty() ? text : found.getFirst();
   }

@@ -2,6 +2,7 @@ package dev.tasuki.starter.alert;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -22,8 +23,7 @@ final class PostsAtWork {
   /** The work goes on after the sender was told to come back: some senders never do. */
   <T> T within(Duration time, int bytes, Supplier<T> work) {
     if (!room.tryAcquire(bytes)) {
-      throw new RunbookException(
-          RunbookError.ALERTS_DEFERRED, "too many alerts are being worked on; send these again");
+      throw new RunbookException(RunbookError.ALERTS_DEFERRED, Text.of("full"));
     }
     try {
       return CompletableFuture.supplyAsync(work, Thread::startVirtualThread)

@@ -206,8 +206,7 @@ final class WantedRuns {
         && !integration.targets().contains(target.name())) {
       throw new RunbookException(
           RunbookError.TARGET_NOT_ALLOWED,
-          "integration \"%s\" may not name \"%s\"; add it to alerts.%s.targets in tasuki.yml, or fix the label"
-              .formatted(integration.name(), target.name(), integration.name()));
+          Text.of("integration-may-not", integration.name(), target.name(), integration.name()));
     }
   }
 

@@ -7,6 +7,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.identity.Identities;
 import dev.tasuki.starter.identity.SecretComparison;
+import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MutableHttpRequest;
@@ -55,23 +56,15 @@ public final class ApiAuthentication {
     Optional<String> token =
         SecretComparison.bearer(request.getHeaders().findFirst(HttpHeaders.AUTHORIZATION));
     if (token.isEmpty()) {
-      throw new RunbookException(
-          RunbookError.UNAUTHENTICATED,
-          "the request has no bearer token; send Authorization: Bearer TOKEN");
+      throw new RunbookException(RunbookError.UNAUTHENTICATED, Text.of("request-no-bearer"));
     }
     if (!keptPrivate(request.isSecure(), peer)) {
-      throw new RunbookException(
-          RunbookError.UNAUTHENTICATED,
-          "a bearer token came over plain HTTP from another machine; use HTTPS, and have this token"
-              + " replaced, because others may have read it");
+      throw new RunbookException(RunbookError.UNAUTHENTICATED, Text.of("bearer-token-came"));
     }
     Person person = identities.byToken(token.get());
     if (Allowances.isClient(person)
         && !OF_CLIENTS.matcher(request.getMethodName() + " " + request.getPath()).matches()) {
-      throw new RunbookException(
-          RunbookError.NOT_ALLOWED,
-          "\"%s\" is a system, which only starts and views runs; this takes the token of a person"
-              .formatted(person.name()));
+      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("client.route", person.name()));
     }
     return person;
   }

@@ -17,6 +17,7 @@ import dev.tasuki.starter.report.ReportPdf;
 import dev.tasuki.starter.report.SummaryWording;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -160,8 +161,6 @@ final class IncidentReportRoutes {
 
   private static RunbookException wrong(String name, String value, String example) {
     return new RunbookException(
-        RunbookError.USAGE_WRONG,
-        "the query has \"%s\" as \"%s\"; write for example: %s"
-            .formatted(Bounded.line(value, 60), name, example));
+        RunbookError.USAGE_WRONG, Text.of("query", Bounded.line(value, 60), name, example));
   }
 }

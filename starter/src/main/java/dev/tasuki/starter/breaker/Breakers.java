@@ -26,6 +26,7 @@ import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.RunCauses;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -235,8 +236,6 @@ public final class Breakers {
   }
 
   private static RunbookException none(String what) {
-    return new RunbookException(
-        RunbookError.SWITCH_REFUSED,
-        "no breaker of \"" + what + "\" is open; tasuki breakers lists those that are");
+    return new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("no-breaker-open", what));
   }
 }

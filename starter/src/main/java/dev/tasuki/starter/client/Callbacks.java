@@ -12,6 +12,7 @@ import dev.tasuki.starter.background.StarterTasks;
 import dev.tasuki.starter.run.RunTimeline;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import io.temporal.activity.Activity;
 import jakarta.inject.Singleton;
@@ -102,8 +103,7 @@ public final class Callbacks implements CallbackWorkflow.Steps {
       RunbookException why =
           new RunbookException(
               RunbookError.CONFIGURATION_INVALID,
-              "the call-back of \"%s\" was not taken (%s)"
-                  .formatted(start.requester().name(), failure.get()));
+              Text.of("client.callback", start.requester().name(), failure.get()));
       if (clock.instant().isBefore(state.at().plus(GIVE_UP))) {
         throw why;
       }

@@ -18,6 +18,7 @@ import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.run.RunTimeline;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import io.temporal.client.WorkflowClient;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -100,10 +101,7 @@ public final class ClientStarts {
     SortedMap<String, Object> values = runbook.parameters(request.parameters());
     if (!first.mode().word().equals(request.mode().orElse(Mode.DRY_RUN.word()))
         || !Json.write(runbook.renamed(first.parameters())).equals(Json.write(values))) {
-      throw new RunbookException(
-          RunbookError.PARAMETER_INVALID,
-          "this Idempotency-Key has started \"%s\" with another mode or other parameters; send a new key for a new run"
-              .formatted(run));
+      throw new RunbookException(RunbookError.PARAMETER_INVALID, Text.of("client.key", run));
     }
   }
 

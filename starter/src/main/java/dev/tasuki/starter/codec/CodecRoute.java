@@ -13,6 +13,7 @@ import dev.tasuki.starter.api.ApiAuthentication;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.history.HistoryProtection;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
@@ -94,9 +95,7 @@ final class CodecRoute {
           "codec",
           person.name(),
           run,
-          new RunbookException(
-              RunbookError.NOT_ALLOWED,
-              "\"%s\" may not read the history of this run".formatted(person.name())));
+          new RunbookException(RunbookError.NOT_ALLOWED, Text.of("no-viewer", person.name())));
       return false;
     }
     Instant now = clock.instant();

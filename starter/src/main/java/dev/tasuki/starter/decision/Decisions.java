@@ -103,8 +103,7 @@ public final class Decisions {
       checkClick(request.clickId());
       if (request.step().isEmpty() && request.wayOn() != WayOn.ABORT) {
         throw new RunbookException(
-            RunbookError.USAGE_WRONG,
-            "\"" + request.wayOn().word() + "\" needs the step that is held; name it as step");
+            RunbookError.USAGE_WRONG, Text.of("needs-step-held", request.wayOn().word()));
       }
       TemporalRuns.Known known = allowed(person, Verb.COMMAND, run);
       // Whoever is away in a drill may still stop a run.
@@ -298,8 +297,7 @@ public final class Decisions {
   public static String reason(String text) {
     if (text.length() > REASON) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG,
-          "the reason has " + text.length() + " characters; at most " + REASON + " are kept");
+          RunbookError.USAGE_WRONG, Text.of("reason-characters-at", text.length(), REASON));
     }
     return text.strip();
   }
@@ -312,11 +310,7 @@ public final class Decisions {
   public static void checkClick(String clickId) {
     if (!CLICK.matcher(clickId).matches()) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG,
-          "the click id \""
-              + Bounded.line(clickId, 60)
-              + "\" is not 1 to 200 visible ASCII characters; send a new random one for each"
-              + " decision, and the same one to repeat it");
+          RunbookError.USAGE_WRONG, Text.of("click-id-not", Bounded.line(clickId, 60)));
     }
   }
 }

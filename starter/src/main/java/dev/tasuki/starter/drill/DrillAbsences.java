@@ -7,6 +7,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.run.Absences;
+import dev.tasuki.values.message.Text;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowException;
 import io.temporal.client.WorkflowNotFoundException;
@@ -31,10 +32,7 @@ final class DrillAbsences implements Absences {
   public void check(Person person, String incident, String target) {
     if ((settings.forDrills(target) || target.equals(Target.none().name()))
         && settings.drillTargets().stream().anyMatch(it -> absent(it, incident, person))) {
-      throw new RunbookException(
-          RunbookError.NOT_ALLOWED,
-          "\"%s\" is absent in this drill, so someone else has to do it; anyone can end the drill with: tasuki drill abort"
-              .formatted(person.name()));
+      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("away", person.name()));
     }
   }
 

@@ -25,6 +25,7 @@ import dev.tasuki.starter.drill.DrillWorkflow.Done;
 import dev.tasuki.starter.drill.DrillWorkflow.Step;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import io.temporal.activity.Activity;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -68,9 +69,7 @@ public final class DrillControl implements DrillWorkflow.Steps {
   public boolean admit(Signed<DrillRecord> drill) {
     try {
       if (verified(drill).at().plus(FRESH).isBefore(clock.instant())) {
-        throw new RunbookException(
-            RunbookError.SIGNATURE_REFUSED,
-            "the drill was requested more than 10 minutes ago; start it again");
+        throw new RunbookException(RunbookError.SIGNATURE_REFUSED, Text.of("stale"));
       }
       return true;
     } catch (RunbookException e) {
@@ -270,9 +269,7 @@ public final class DrillControl implements DrillWorkflow.Steps {
   }
 
   static RunbookException foreign() {
-    return new RunbookException(
-        RunbookError.SIGNATURE_REFUSED,
-        "a drill step refers to something that does not belong to that drill");
+    return new RunbookException(RunbookError.SIGNATURE_REFUSED, Text.of("foreign"));
   }
 
   private static Person control(DrillRecord drill) {

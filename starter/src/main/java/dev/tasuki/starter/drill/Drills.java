@@ -21,6 +21,7 @@ import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.SourceText;
 import dev.tasuki.workflows.run.TaskQueues;
@@ -106,9 +107,7 @@ public final class Drills {
           .orElseThrow(
               () ->
                   new RunbookException(
-                      RunbookError.NOT_ALLOWED,
-                      "another drill on \"%s\" is still in progress; see: tasuki drill show"
-                          .formatted(scenario.target())));
+                      RunbookError.NOT_ALLOWED, Text.of("busy", scenario.target())));
     } catch (RunbookException e) {
       audit.refused("drill", person.name(), "", e);
       throw e;
@@ -132,10 +131,7 @@ public final class Drills {
     List<String> marked = abortedBy(word, configuration.incidents().drillTargets());
     List<String> targets = marked.isEmpty() ? abortedBy(word, unmarked()) : marked;
     if (targets.isEmpty()) {
-      RunbookException none =
-          new RunbookException(
-              RunbookError.NOT_ALLOWED,
-              "no drill in progress has this abort word; find it in the first line of the incident's log");
+      RunbookException none = new RunbookException(RunbookError.NOT_ALLOWED, Text.of("word"));
       audit.refused("drill", person.name(), "", none);
       throw none;
     }
@@ -196,11 +192,7 @@ public final class Drills {
         .incidents()
         .drillOrganisers()
         .filter(person.groups()::contains)
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.NOT_ALLOWED,
-                    "only organisers start and see drills; their group is named under drills.organisers in tasuki.yml"));
+        .orElseThrow(() -> new RunbookException(RunbookError.NOT_ALLOWED, Text.of("organisers")));
   }
 
   private static DrillScenario read(String text) {
@@ -210,8 +202,7 @@ public final class Drills {
             () ->
                 new RunbookException(
                     RunbookError.USAGE_WRONG,
-                    "the scenario has a mistake in line %d; see them all with: tasuki drill check"
-                        .formatted(problems.sorted().getFirst().place().line())));
+                    Text.of("mistake", problems.sorted().getFirst().place().line())));
   }
 
   private void check(Person person, DrillScenario scenario) {
@@ -230,17 +221,13 @@ public final class Drills {
       if (inject instanceof Inject.Absence away
           && !configuration.people().members().containsKey(away.person())) {
         throw new RunbookException(
-            RunbookError.USAGE_WRONG,
-            "the scenario marks \"%s\" as absent, but tasuki.yml has no such member"
-                .formatted(Bounded.line(away.person(), 60)));
+            RunbookError.USAGE_WRONG, Text.of("absent", Bounded.line(away.person(), 60)));
       }
     }
     Optional<IncidentView> real = DrillControl.realIncident(incidents, person);
     if (real.isPresent()) {
       throw new RunbookException(
-          RunbookError.NOT_ALLOWED,
-          "%s is a real incident of %s; no drill begins until it is resolved"
-              .formatted(real.get().id(), real.get().severity()));
+          RunbookError.NOT_ALLOWED, Text.of("real", real.get().id(), real.get().severity()));
     }
   }
 

@@ -8,6 +8,7 @@ import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.message.Text;
 import java.time.Clock;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -55,18 +56,12 @@ public final class Identities {
         found.orElseThrow(
             () ->
                 new RunbookException(
-                    RunbookError.UNAUTHENTICATED,
-                    "the bearer token belongs to nobody; set TASUKI_TOKEN to a token whose hash"
-                        + " stands under people in tasuki.yml"));
+                    RunbookError.UNAUTHENTICATED, Text.of("bearer-token-belongs")));
     LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
     if (!today.isBefore(holder.token().expires())) {
       throw new RunbookException(
           RunbookError.UNAUTHENTICATED,
-          "the bearer token of \""
-              + holder.name()
-              + "\" expired on "
-              + holder.token().expires()
-              + "; have a new one configured");
+          Text.of("bearer-token-expired", holder.name(), holder.token().expires()));
     }
     return person(holder.name());
   }

@@ -12,6 +12,7 @@ import dev.tasuki.protocol.api.SessionAnswer;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.starter.identity.SessionTokens.Session;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Instant;
@@ -57,8 +58,7 @@ public final class OidcLogins {
               .orElseThrow(
                   () ->
                       new RunbookException(
-                          RunbookError.UNAUTHENTICATED,
-                          "the session has expired, or is not of this installation; begin a new one: tasuki login"));
+                          RunbookError.UNAUTHENTICATED, Text.of("session.expired")));
       return Optional.of(only(login, login.members(api, people)));
     }
     return verified(token)
@@ -78,10 +78,7 @@ public final class OidcLogins {
     OidcLogin login =
         verified(token)
             .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.NOT_ALLOWED,
-                        "only the OIDC token of a person begins a session"))
+                () -> new RunbookException(RunbookError.NOT_ALLOWED, Text.of("session.person")))
             .login();
     String member = only(login, login.members(api, people));
     Instant expires = login.at().plus(api.session());

@@ -29,6 +29,7 @@ import dev.tasuki.starter.run.RunTimeline;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -104,7 +105,7 @@ public final class IncidentDiagnoses implements DiagnosesWorkflow.Steps {
           "start",
           "temporal",
           WantedDiagnoses.TYPE,
-          new RunbookException(e.error(), "the diagnoses of a run were not started"));
+          new RunbookException(e.error(), Text.of("diagnoses.refused")));
     }
   }
 
@@ -122,8 +123,7 @@ public final class IncidentDiagnoses implements DiagnosesWorkflow.Steps {
             .pin()
             .actions()
             .containsKey(StartDiagnoses.CONTRACT.name())) {
-      throw new RunbookException(
-          RunbookError.NOT_ALLOWED, "the diagnoses of a run were not started");
+      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("diagnoses.refused"));
     }
   }
 

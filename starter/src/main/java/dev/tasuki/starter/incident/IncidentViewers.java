@@ -8,6 +8,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.policy.IncidentRights;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /** Keeps from users what {@code policy.may} does not let them see of incidents, or say. */
@@ -28,8 +29,7 @@ final class IncidentViewers {
     if (!rights.mayCommand(person, names)) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
-          "\"%s\" may not update incidents on these targets; that requires a group, and the verbs \"view\" and \"command\""
-              .formatted(person.name()));
+          Text.of("may-say-nothing-to-incidents-there-that-takes-a", person.name()));
     }
   }
 

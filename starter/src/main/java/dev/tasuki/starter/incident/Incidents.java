@@ -29,6 +29,7 @@ import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.run.Absences;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.state.CommandBounds;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -97,8 +98,7 @@ public final class Incidents {
       if (restricted && !person.groups().contains(opening.restrictedTo())) {
         throw new RunbookException(
             RunbookError.NOT_ALLOWED,
-            "only a member of \"%s\" opens an incident that is restricted to it"
-                .formatted(opening.restrictedTo()));
+            Text.of("only-a-member-of-opens-an-incident-that-is", opening.restrictedTo()));
       }
       Signed<IncidentOrigin> signed = signer.sign(origin);
       record(IncidentEntries.sent(signed, person, origin.at(), opening.title(), restricted, keys));
@@ -159,8 +159,7 @@ public final class Incidents {
     RunView run = runs.page(person, runs.find(person, join.run())).view();
     if (!List.of("", view.opening().restrictedTo()).contains(temporal.restrictionOfRun(run.id()))) {
       throw new RunbookException(
-          RunbookError.INCIDENT_REFUSED,
-          "the run is restricted, and the incident is seen by others");
+          RunbookError.INCIDENT_REFUSED, Text.of("the-run-is-restricted-and-the-incident-is-seen"));
     }
     names.checkForDrill(view.opening(), run.target());
     return new IncidentCommand.Join(run.id());

@@ -6,6 +6,7 @@ import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -49,10 +50,7 @@ public interface Runbooks {
             () ->
                 new RunbookException(
                     RunbookError.RUNBOOK_UNKNOWN,
-                    "no runbook \""
-                        + Bounded.line(id, 100)
-                        + "\" is loaded; tasuki runbooks lists those that are"
-                        + leftOutInWords()));
+                    Text.of("no-runbook-loaded", Bounded.line(id, 100), leftOutInWords())));
   }
 
   private String leftOutInWords() {

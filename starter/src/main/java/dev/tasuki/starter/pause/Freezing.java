@@ -19,6 +19,7 @@ import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import java.time.Clock;
@@ -131,7 +132,7 @@ public final class Freezing {
       default ->
           throw new RunbookException(
               RunbookError.USAGE_WRONG,
-              "\"action\" is \"" + Bounded.line(action, 60) + "\"; expected declare or lift");
+              Text.of("action-expected-declare", Bounded.line(action, 60)));
     };
   }
 
@@ -141,8 +142,7 @@ public final class Freezing {
     if (name.length() > NAME_CHARACTERS) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,
-          "the name of the freeze has %d characters; write at most %d"
-              .formatted(name.length(), NAME_CHARACTERS));
+          Text.of("freeze.long-name", name.length(), NAME_CHARACTERS));
     }
     List<Problem> problems =
         DeclaredFreezes.problems(
@@ -158,8 +158,7 @@ public final class Freezing {
   private void checkNotConfigured(String name) {
     if (configuration.freezes().containsKey(name)) {
       throw new RunbookException(
-          RunbookError.PARAMETER_INVALID,
-          "the freeze \"%s\" stands in tasuki.yml; change it there".formatted(name));
+          RunbookError.PARAMETER_INVALID, Text.of("freeze-stands-tasuki", name));
     }
   }
 

@@ -22,6 +22,7 @@ import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.run.listing.RunIndex;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -110,8 +111,7 @@ public final class Switching {
       case "resume" -> false;
       default ->
           throw new RunbookException(
-              RunbookError.USAGE_WRONG,
-              "\"action\" is \"" + Bounded.line(action, 60) + "\"; expected pause or resume");
+              RunbookError.USAGE_WRONG, Text.of("action-expected-pause", Bounded.line(action, 60)));
     };
   }
 
@@ -121,9 +121,7 @@ public final class Switching {
             + (request.target().isPresent() ? 1 : 0)
             + (request.everything() ? 1 : 0);
     if (named != 1) {
-      throw new RunbookException(
-          RunbookError.USAGE_WRONG,
-          "name what is to be paused or resumed: one of run, target and everything");
+      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("name-what-be"));
     }
     if (!pause && request.run().filter(this::pausedAndGone).isPresent()) {
       String run = request.run().get();
@@ -177,9 +175,7 @@ public final class Switching {
       allowances.check(person, Verb.EXECUTE, known.runbook(), known.environment());
     }
     if (pause && !known.open()) {
-      throw new RunbookException(
-          RunbookError.QUESTION_CLOSED,
-          "the run is over; tasuki show " + run + " says how it ended");
+      throw new RunbookException(RunbookError.QUESTION_CLOSED, Text.of("run-over-tasuki", run));
     }
   }
 

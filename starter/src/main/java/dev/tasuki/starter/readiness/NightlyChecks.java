@@ -11,6 +11,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.background.StarterTasks;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.TemporalFailures;
+import dev.tasuki.values.message.Text;
 import io.temporal.client.WorkflowClient;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -99,9 +100,7 @@ public final class NightlyChecks {
   }
 
   private static RunbookException none() {
-    return new RunbookException(
-        RunbookError.RUN_UNKNOWN,
-        "readiness was not checked last night; see \"readiness\" in tasuki.yml, and tasuki schedules");
+    return new RunbookException(RunbookError.RUN_UNKNOWN, Text.of("readiness.none"));
   }
 
   private static String idOf(Instant night) {

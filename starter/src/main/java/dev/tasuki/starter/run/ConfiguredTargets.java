@@ -15,6 +15,7 @@ import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.ring.RingRunbook;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -94,11 +95,7 @@ public final class ConfiguredTargets {
     if (name.isPresent()) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,
-          "runbook \""
-              + runbook.id()
-              + "\" has no target; leave out \""
-              + Bounded.line(name.get(), 100)
-              + "\"");
+          Text.of("runbook-no-target", runbook.id(), Bounded.line(name.get(), 100)));
     }
     return Target.none();
   }

@@ -8,6 +8,7 @@ import dev.tasuki.runbook.input.ChangedInputs;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
@@ -23,8 +24,7 @@ public final class FilledIn {
     int length = Json.write(request.fields()).length();
     if (length > LONGEST) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG,
-          "the fields have " + length + " characters as JSON; at most " + LONGEST + " are taken");
+          RunbookError.USAGE_WRONG, Text.of("fields-have-characters", length, LONGEST));
     }
     if (request.wayOn() != WayOn.RETRY || request.fields().isEmpty()) {
       return request.fields();

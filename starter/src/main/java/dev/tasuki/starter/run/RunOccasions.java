@@ -14,6 +14,7 @@ import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.incident.TemporalIncidents;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,13 +61,11 @@ public final class RunOccasions {
     }
     IncidentView incident = found.get();
     if (incident.signature().isPresent()) {
-      throw new RunbookException(
-          RunbookError.INCIDENT_REFUSED,
-          "the report is signed; only action items can still be completed");
+      throw new RunbookException(RunbookError.INCIDENT_REFUSED, Text.of("incident.signed"));
     }
     if (drill && !incident.opening().drill()) {
       throw new RunbookException(
-          RunbookError.INCIDENT_REFUSED, "the incident is real, so none of its runs is a drill");
+          RunbookError.INCIDENT_REFUSED, Text.of("the-incident-is-real-so-none-of-its-runs"));
     }
     names.checkForDrill(incident.opening(), target);
     return Optional.of(

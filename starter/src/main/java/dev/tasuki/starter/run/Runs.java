@@ -35,6 +35,7 @@ import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.starter.run.listing.RunIndex;
 import dev.tasuki.starter.run.listing.SearchableNamespace;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.RunAttributes;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunTags;
@@ -321,12 +322,7 @@ public final class Runs {
 
   private RunStart allowed(Person person, StartRequest request, Optional<String> requestId) {
     if (person.groups().isEmpty() && !Allowances.isClient(person)) {
-      throw new RunbookException(
-          RunbookError.NOT_ALLOWED,
-          "\""
-              + person.name()
-              + "\" is in no group, and only members of a group may start runs; ask for a place in"
-              + " one under people.groups in tasuki.yml");
+      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("no-group-only", person.name()));
     }
     StartableRunbook named = runbooks.get(request.runbook());
     Mode mode = mode(request.mode());
@@ -363,13 +359,7 @@ public final class Runs {
     if (!shown.equals(loaded)) {
       throw new RunbookException(
           RunbookError.RUNBOOK_CHANGED,
-          "the plan that you saw was of definition \""
-              + Bounded.line(shown, 80)
-              + "\", and "
-              + runbook.definition().id()
-              + " is now "
-              + loaded
-              + "; nothing was started. Look at the new plan, then start again");
+          Text.of("plan-you-saw", Bounded.line(shown, 80), runbook.definition().id(), loaded));
     }
   }
 
@@ -384,8 +374,6 @@ public final class Runs {
             () ->
                 new RunbookException(
                     RunbookError.USAGE_WRONG,
-                    "there is no mode \""
-                        + Bounded.line(word.get(), 40)
-                        + "\"; expected diagnose, dry-run or execute"));
+                    Text.of("there-no-mode", Bounded.line(word.get(), 40))));
   }
 }

@@ -125,11 +125,7 @@ public final class TemporalFailures {
 
   public static RunbookException unknownRun(String run) {
     return new RunbookException(
-        RunbookError.RUN_UNKNOWN,
-        "no run \""
-            + Bounded.line(run, 200)
-            + "\"; expected an id such as \"node-replace:prod-a:7f3ak29q5d\" or the beginning of"
-            + " its last part; tasuki runs lists them");
+        RunbookError.RUN_UNKNOWN, Text.of("no-run-expected", Bounded.line(run, 200)));
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.run.listing.ListedRun;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.review.ReviewWorkflow;
@@ -327,11 +328,7 @@ public final class TemporalRuns {
   private static void acquire(Semaphore lane, String id) {
     try {
       if (!lane.tryAcquire(QUEUE.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new RunbookException(
-            RunbookError.NO_WORKER,
-            "too many requests were sent to \""
-                + id
-                + "\" at once; yours was not delivered. Try again");
+        throw new RunbookException(RunbookError.NO_WORKER, Text.of("too-many-people", id));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -6,6 +6,7 @@ import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.background.StarterTasks;
 import dev.tasuki.starter.readiness.NightlyChecks;
 import dev.tasuki.starter.run.Runs;
+import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Instant;
@@ -62,10 +63,7 @@ public final class DueRuns implements ScheduleWorkflow.Steps {
             .filter(there -> there.getSchedule().getState().getPaused())
             .isPresent()) {
       return refused(
-          id,
-          new RunbookException(
-              RunbookError.NOT_ALLOWED,
-              "the schedule is paused, or none of its times is due; nothing was started"));
+          id, new RunbookException(RunbookError.NOT_ALLOWED, Text.of("schedule.not-due")));
     }
     if (id.equals(WantedSchedule.READINESS)) {
       nights.begin(due.get());

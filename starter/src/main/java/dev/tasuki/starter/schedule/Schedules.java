@@ -17,6 +17,7 @@ import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import io.temporal.api.schedule.v1.Schedule;
 import io.temporal.api.workflowservice.v1.DescribeScheduleResponse;
 import jakarta.inject.Singleton;
@@ -115,9 +116,7 @@ public final class Schedules {
           one.runbook().isEmpty() ? ReadinessSettings.REQUESTER : one.runbook(),
           target(one).environment());
       if (one.when().paused() && !request.paused()) {
-        throw new RunbookException(
-            RunbookError.SWITCH_REFUSED,
-            "the schedule is paused in its runbook; remove \"paused\" there");
+        throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("schedule.stays-paused"));
       }
       String reason = Bounded.whole("reason", request.reason(), 400);
       if (!temporal.pause(one.id(), request.paused(), person.name() + ": " + reason)) {
@@ -144,8 +143,6 @@ public final class Schedules {
 
   static RunbookException unknown(String id) {
     return new RunbookException(
-        RunbookError.SWITCH_REFUSED,
-        "there is no schedule \"%s\"; tasuki schedules lists them"
-            .formatted(Bounded.line(id, 200)));
+        RunbookError.SWITCH_REFUSED, Text.of("schedule.unknown", Bounded.line(id, 200)));
   }
 }

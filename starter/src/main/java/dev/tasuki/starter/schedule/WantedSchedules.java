@@ -24,6 +24,7 @@ import dev.tasuki.starter.readiness.NightlyChecks;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Instant;
@@ -105,8 +106,7 @@ final class WantedSchedules {
     try {
       if (ScheduleTimes.of(when).next(clock.instant()).isEmpty()) {
         throw new RunbookException(
-            RunbookError.VALUE_OUT_OF_BOUNDS,
-            "\"%s\" names a day that never comes".formatted(when.cron()));
+            RunbookError.VALUE_OUT_OF_BOUNDS, Text.of("schedule.never", when.cron()));
       }
       return TriggerMatcher.scheduled(runbook.definition(), trigger)
           .map(

@@ -3,6 +3,7 @@ package dev.tasuki.starter.text;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 
 /** Text of a bounded length. */
 public final class Bounded {
@@ -30,9 +31,7 @@ public final class Bounded {
   public static String whole(String field, String text, int characters) {
     if (text.length() > characters) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG,
-          "\"%s\" has %d characters; shorten it to at most %d"
-              .formatted(field, text.length(), characters));
+          RunbookError.USAGE_WRONG, Text.of("field-too-long", field, text.length(), characters));
     }
     return line(text, characters);
   }

@@ -6,6 +6,7 @@ import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
 import java.util.List;
@@ -31,11 +32,10 @@ final class RunPause {
             && (id.equals(order.name()) || id.startsWith(order.name() + ":"));
     if (!ours) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG, "it is about \"" + Run.cut(order.name(), 100) + "\"");
+          RunbookError.USAGE_WRONG, Text.of("about", Run.cut(order.name(), 100)));
     }
     if (run.memory.switchedAt.filter(at -> !order.at().isAfter(at)).isPresent()) {
-      throw new RunbookException(
-          RunbookError.SWITCH_REFUSED, "it is not newer than the last order that counted");
+      throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("not-newer-than"));
     }
   }
 

@@ -16,6 +16,7 @@ import dev.tasuki.runs.signed.ReviewRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.IncidentWorkflow;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.common.RetryOptions;
@@ -178,31 +179,22 @@ public final class ReviewOfRun implements ReviewWorkflow {
 
   private void check(ReviewRecord review) {
     if (!review.workflowId().equals(run)) {
-      throw new RunbookException(
-          RunbookError.USAGE_WRONG, "this is the review of run \"" + run + "\"");
+      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("review-run", run));
     }
     if (review.note().isBlank()) {
-      throw new RunbookException(
-          RunbookError.REASON_MISSING, "a review needs a note; say what it came to");
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("review-needs-note"));
     }
     String name = review.person().name();
     for (BrokenGate gate : gates) {
       if (gate.person().equals(name)) {
         throw new RunbookException(
-            RunbookError.REQUESTER_EXCLUDED,
-            "\"" + name + "\" passed \"" + gate.gate() + "\" alone; another person reviews it");
+            RunbookError.REQUESTER_EXCLUDED, Text.of("passed-alone-another", name, gate.gate()));
       }
       List<String> groups = reviewers.apply(gate);
       if (!Quorum.inAny(review.person(), groups)) {
         throw new RunbookException(
             RunbookError.NOT_APPROVER,
-            "\""
-                + name
-                + "\" is not in "
-                + String.join(", ", groups)
-                + ", who review \""
-                + gate.gate()
-                + "\"");
+            Text.of("not-who-review", name, String.join(", ", groups), gate.gate()));
       }
     }
   }

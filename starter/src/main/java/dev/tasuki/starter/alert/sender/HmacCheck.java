@@ -11,6 +11,7 @@ import dev.tasuki.configuration.alert.HmacForm;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.identity.SecretComparison;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -35,9 +36,7 @@ record HmacCheck(HmacForm form, AlertDelivery post) {
         .noneMatch(
             expected -> shown.stream().anyMatch(one -> SecretComparison.same(one, expected)))) {
       throw new RunbookException(
-          RunbookError.UNAUTHENTICATED,
-          "the header %s holds no signature of %s by a secret of this integration; compare the sender's settings with alerts in tasuki.yml"
-              .formatted(form.header(), form.signed()));
+          RunbookError.UNAUTHENTICATED, Text.of("hmac", form.header(), form.signed()));
     }
     if (!form.timestampHeader().isEmpty()) {
       SignedTime.check(post.header(form.timestampHeader()), post.received(), SKEW);

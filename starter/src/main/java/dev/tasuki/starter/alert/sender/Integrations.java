@@ -10,6 +10,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.identity.SecretComparison;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -45,9 +46,7 @@ public final class Integrations {
     Integration integration = integrations.get(name);
     if (integration == null || !admits(integration, headers)) {
       throw new RunbookException(
-          RunbookError.UNAUTHENTICATED,
-          "no integration \"%s\" with this bearer token; see alerts in tasuki.yml"
-              .formatted(Bounded.line(name, 100)));
+          RunbookError.UNAUTHENTICATED, Text.of("no-integration-with", Bounded.line(name, 100)));
     }
     return integration;
   }

@@ -3,6 +3,7 @@ package dev.tasuki.starter.alert.sender;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,8 +21,7 @@ public final class SignedTime {
         .isEmpty()) {
       throw new RunbookException(
           RunbookError.UNAUTHENTICATED,
-          "the signed time \"%s\" is not within the last %s; check the clocks of sender and starter"
-              .formatted(Bounded.line(time, 40), DurationText.write(oldest)));
+          Text.of("time", Bounded.line(time, 40), DurationText.write(oldest)));
     }
   }
 }

@@ -11,6 +11,7 @@ import com.google.common.util.concurrent.UncheckedExecutionException;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
@@ -200,9 +201,7 @@ public final class SnsTopics {
 
   private static RunbookException unanswered(URI uri, String cause) {
     return new RunbookException(
-        RunbookError.ALERTS_DEFERRED,
-        "SNS at %s cannot be asked now (%s); see that the starter can reach it, and send the message again"
-            .formatted(uri.getHost(), cause));
+        RunbookError.ALERTS_DEFERRED, Text.of("sns.away", uri.getHost(), cause));
   }
 
   private static RunbookException refused(String why) {

@@ -9,6 +9,7 @@ import dev.tasuki.starter.run.RunIds;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import io.temporal.client.WorkflowExecutionDescription;
 import java.time.Clock;
@@ -124,12 +125,8 @@ public final class RunIndex {
     if (found.size() > 1) {
       throw new RunbookException(
           RunbookError.RUN_UNKNOWN,
-          "\""
-              + text
-              + "\" begins the ids of "
-              + found.size()
-              + " runs; write more of one of: "
-              + String.join(", ", ShortList.of(found, 5)));
+          Text.of(
+              "begins-ids-runs", text, found.size(), String.join(", ", ShortList.of(found, 5))));
     }
     return found.getFirst();
   }

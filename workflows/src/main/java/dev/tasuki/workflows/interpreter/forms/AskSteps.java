@@ -93,7 +93,7 @@ final class AskSteps {
             .toList();
     if (named.isEmpty()) {
       throw new RunbookException(
-          RunbookError.EXPRESSION_INVALID, "nobody is named who could answer: " + ask.who());
+          RunbookError.EXPRESSION_INVALID, Text.of("nobody-named-who", ask.who()));
     }
     return named;
   }
@@ -110,8 +110,7 @@ final class AskSteps {
       Object rendered = Values.toJson(Expressions.render(field.choices().get(), bindings));
       if (!(rendered instanceof List<?> list)) {
         throw new RunbookException(
-            RunbookError.EXPRESSION_INVALID,
-            "the choices of field " + parameter.name() + " are no list");
+            RunbookError.EXPRESSION_INVALID, Text.of("choices-field-are", parameter.name()));
       }
       choices = List.copyOf(list);
     }

@@ -86,15 +86,13 @@ public final class Forms {
     if (answer.revision() != form.revision) {
       throw new RunbookException(
           RunbookError.QUESTION_CHANGED,
-          "the answer is for revision %s of this form; open is revision %s; look at it again"
-              .formatted(answer.revision(), form.revision));
+          Text.of("answer-revision-form", answer.revision(), form.revision));
     }
     List<String> who = AskSteps.who(run, run.tree.node(answer.step()));
     if (!Quorum.inAny(answer.person(), who)) {
       throw new RunbookException(
           RunbookError.NOT_APPROVER,
-          "\"%s\" is in none of the groups that may answer: %s"
-              .formatted(answer.person().name(), String.join(", ", who)));
+          Text.of("none-groups-may", answer.person().name(), String.join(", ", who)));
     }
     checkFields(form, answer);
   }

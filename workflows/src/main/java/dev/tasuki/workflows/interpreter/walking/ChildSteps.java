@@ -71,8 +71,7 @@ final class ChildSteps {
   private PinnedRunbook pinned(String id) {
     if (!run.runbook.runbooks().containsKey(id)) {
       throw new RunbookException(
-          RunbookError.RUNBOOK_UNKNOWN,
-          "no runbook \"" + Run.cut(id, 100) + "\" was checked with this one");
+          RunbookError.RUNBOOK_UNKNOWN, Text.of("no-runbook-checked", Run.cut(id, 100)));
     }
     return run.runbook.child(id);
   }

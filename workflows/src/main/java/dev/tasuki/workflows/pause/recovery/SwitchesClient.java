@@ -7,6 +7,7 @@ import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.pause.SwitchesState;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import dev.tasuki.workflows.run.TaskQueues;
@@ -75,9 +76,7 @@ final class SwitchesClient {
     }
     boolean open = info.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING;
     if (open && !info.getType().getName().equals(SwitchesWorkflow.TYPE)) {
-      throw new RunbookException(
-          RunbookError.SWITCHES_UNKNOWN,
-          "another workflow has taken the id \"tasuki-switches\"; terminate it in Temporal");
+      throw new RunbookException(RunbookError.SWITCHES_UNKNOWN, Text.of("id-taken"));
     }
     return Optional.of(
         new Execution(
