@@ -31,7 +31,15 @@ final class SaidTexts extends TreeScanner<List<String>, List<String>> {
 
   /** Methods that look for a text, and say nothing. */
   private static final Set<String> LOOKING =
-      Set.of("compile", "contains", "endsWith", "equals", "matches", "replace", "startsWith");
+      Set.of(
+          "compile",
+          "contains",
+          "endsWith",
+          "equals",
+          "matches",
+          "replace",
+          "replaceFirst",
+          "startsWith");
 
   private final String unsaid;
 
