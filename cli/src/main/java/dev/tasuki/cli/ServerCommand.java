@@ -17,11 +17,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A command that talks to the starter. */
-public abstract class ServerCommand extends TerminalCommand {
+public abstract class ServerCommand extends OutputCommand {
   private static final String DEFAULT_SERVER = "http://localhost:8080";
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
@@ -37,12 +38,6 @@ public abstract class ServerCommand extends TerminalCommand {
       description =
           "A token file that only its owner can read. Default: TASUKI_TOKEN, then ~/.config/tasuki/credentials.")
   @Nullable Path credentials;
-
-  @Option(
-      names = "--output",
-      paramLabel = "text|json",
-      description = "Output format. Default: text.")
-  public Output output = Output.text;
 
   public final Api api() {
     return api(base(), token());
@@ -69,13 +64,14 @@ public abstract class ServerCommand extends TerminalCommand {
 
   /** Sends what a person orders, and prints what became of it. */
   public final ExitCode order(Api api, String path, Object request) {
-    Api.Reply<Answer> reply = api.post(path, request, Answer.class);
-    terminal()
-        .print(
-            output == Output.json
-                ? reply.json() + "\n"
-                : TerminalText.line(Sentences.in(reply.value().message(), terminal().language()))
-                    + "\n");
+    return print(
+        api.post(path, request, Answer.class),
+        answer -> TerminalText.line(Sentences.in(answer.message(), terminal().language())) + "\n");
+  }
+
+  /** Prints a reply as the JSON that it came in, or in words. */
+  public final <T> ExitCode print(Api.Reply<T> reply, Function<T, String> words) {
+    terminal().print(output == Output.json ? reply.json() + "\n" : words.apply(reply.value()));
     return ExitCode.DONE;
   }
 

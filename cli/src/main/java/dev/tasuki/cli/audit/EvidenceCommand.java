@@ -4,6 +4,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.CommandGroup;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
+import dev.tasuki.cli.OutputCommand;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.journal.bundle.BundledRun;
@@ -74,7 +75,7 @@ public final class EvidenceCommand extends CommandGroup {
   }
 
   @Command(name = "verify", description = "Verifies an evidence bundle. Needs only the file.")
-  static final class Verify extends TerminalCommand {
+  static final class Verify extends OutputCommand {
     @Parameters(
         paramLabel = "FILE",
         descriptionKey = "evidence-file",
@@ -86,12 +87,6 @@ public final class EvidenceCommand extends CommandGroup {
         paramLabel = "PUBLIC",
         description = "A public key of the journal. Other signers are rejected. Repeatable.")
     List<String> keys = new ArrayList<>();
-
-    @Option(
-        names = "--output",
-        paramLabel = "text|json",
-        description = "Output format. Default: text.")
-    Output output = Output.text;
 
     @Override
     public ExitCode execute() {

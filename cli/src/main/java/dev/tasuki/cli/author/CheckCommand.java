@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
-import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.cli.OutputCommand;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "check", description = "Checks runbooks or tasuki.yml and reports every problem.")
-public final class CheckCommand extends TerminalCommand {
+public final class CheckCommand extends OutputCommand {
   private static final String CONFIGURATION = "tasuki.yml";
 
   @Parameters(
@@ -46,12 +46,6 @@ public final class CheckCommand extends TerminalCommand {
 
   @Option(names = "--config", paramLabel = "FILE", description = "Checks this tasuki.yml.")
   @Nullable Path config;
-
-  @Option(
-      names = "--output",
-      paramLabel = "text|json",
-      description = "Output format. Default: text.")
-  Output output = Output.text;
 
   private final SortedMap<String, SourceText> sources = new TreeMap<>();
   private final List<Problem> problems = new ArrayList<>();

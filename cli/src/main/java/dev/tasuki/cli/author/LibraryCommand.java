@@ -3,8 +3,7 @@ package dev.tasuki.cli.author;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
-import dev.tasuki.cli.Output;
-import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.cli.OutputCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
 import dev.tasuki.runbook.check.CheckedRunbook;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** A command about runbooks as they stand in files here; needs neither starter nor Temporal. */
-public abstract class LibraryCommand extends TerminalCommand {
+public abstract class LibraryCommand extends OutputCommand {
 
   @Option(
       names = "--config",
@@ -27,12 +26,6 @@ public abstract class LibraryCommand extends TerminalCommand {
           "The tasuki.yml that names your runbooks. Default: TASUKI_CONFIG, then ./tasuki.yml,"
               + " then only the shipped runbooks.")
   @Nullable Path config;
-
-  @Option(
-      names = "--output",
-      paramLabel = "text|json",
-      description = "Output format. Default: text.")
-  public Output output = Output.text;
 
   /** What can be loaded; files with errors are left out and told on the way. */
   public final Library library() {

@@ -4,7 +4,6 @@ import dev.tasuki.cli.Api;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.CommandGroup;
 import dev.tasuki.cli.ExitCode;
-import dev.tasuki.cli.Output;
 import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.cli.Terminal;
 import dev.tasuki.cli.TerminalCommand;
@@ -76,12 +75,7 @@ public final class DrillGroup extends CommandGroup {
       DrillRequest request =
           new DrillRequest(scenario(file, terminal()), UUID.randomUUID().toString());
       Api.Reply<DrillProgress> reply = api().post("drills", request, DrillProgress.class);
-      terminal()
-          .print(
-              output == Output.json
-                  ? reply.json() + "\n"
-                  : words(List.of(reply.value()), terminal()));
-      return ExitCode.DONE;
+      return print(reply, drill -> words(List.of(drill), terminal()));
     }
   }
 
@@ -101,12 +95,7 @@ public final class DrillGroup extends CommandGroup {
               .stream()
               .map(drills -> words(drills, terminal()))
               .collect(Collectors.joining("\n"));
-      terminal()
-          .print(
-              output == Output.json
-                  ? reply.json() + "\n"
-                  : shown.isEmpty() ? text("drill.none") + "\n" : shown);
-      return ExitCode.DONE;
+      return print(reply, _ -> shown.isEmpty() ? text("drill.none") + "\n" : shown);
     }
   }
 

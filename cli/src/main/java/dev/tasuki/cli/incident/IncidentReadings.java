@@ -31,13 +31,11 @@ final class IncidentReadings {
 
   static ExitCode show(Api.Reply<IncidentView> reply, ServerCommand command) {
     Terminal terminal = command.terminal();
-    terminal.print(
-        command.output == Output.json
-            ? reply.json() + "\n"
-            : IncidentText.of(
-                    reply.value(), terminal.clock().instant(), terminal.language(), terminal.zone())
+    return command.print(
+        reply,
+        view ->
+            IncidentText.of(view, terminal.clock().instant(), terminal.language(), terminal.zone())
                 .plain());
-    return ExitCode.DONE;
   }
 
   /** A language that a paper can be written in. */
@@ -149,8 +147,7 @@ final class IncidentReadings {
           "?language=%s&zone=%s&worded=%s"
               .formatted(language, Api.encoded(terminal().zone().getId()), worded);
       Api.Reply<IncidentText> reply = api().get(path() + "/summary" + query, IncidentText.class);
-      terminal().print(output == Output.json ? reply.json() + "\n" : reply.value().plain());
-      return ExitCode.DONE;
+      return print(reply, IncidentText::plain);
     }
   }
 

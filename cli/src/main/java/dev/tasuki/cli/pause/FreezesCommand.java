@@ -1,8 +1,6 @@
 package dev.tasuki.cli.pause;
 
-import dev.tasuki.cli.Api;
 import dev.tasuki.cli.ExitCode;
-import dev.tasuki.cli.Output;
 import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.cli.TextTable;
 import dev.tasuki.protocol.api.FreezeView;
@@ -19,9 +17,7 @@ import picocli.CommandLine.Command;
 public final class FreezesCommand extends ServerCommand {
   @Override
   public ExitCode execute() {
-    Api.Reply<SwitchesAnswer> reply = api().get("switches", SwitchesAnswer.class);
-    terminal().print(output == Output.json ? reply.json() + "\n" : told(reply.value()));
-    return ExitCode.DONE;
+    return print(api().get("switches", SwitchesAnswer.class), this::told);
   }
 
   private String told(SwitchesAnswer answer) {

@@ -2,7 +2,6 @@ package dev.tasuki.cli.run;
 
 import dev.tasuki.cli.Api;
 import dev.tasuki.cli.ExitCode;
-import dev.tasuki.cli.Output;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import java.util.Optional;
@@ -28,11 +27,6 @@ public final class PlanCommand extends NewRunCommand {
                     Optional.empty(),
                     Optional.empty()),
                 PlanAnswer.class);
-    terminal()
-        .print(
-            output == Output.json
-                ? reply.json() + "\n"
-                : new PlanText(messages(), terminal().color()).whole(reply.value()));
-    return ExitCode.DONE;
+    return print(reply, new PlanText(messages(), terminal().color())::whole);
   }
 }

@@ -2,7 +2,6 @@ package dev.tasuki.cli.run;
 
 import dev.tasuki.cli.Api;
 import dev.tasuki.cli.ExitCode;
-import dev.tasuki.cli.Output;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.runs.signed.BrokenGate;
 import dev.tasuki.runs.view.ReviewView;
@@ -27,8 +26,7 @@ public final class ReviewCommand extends OneRunCommand {
     Api.Reply<ReviewView> shown = api.get("runs/" + Api.encoded(run) + "/review", ReviewView.class);
     String said = note;
     if (said == null) {
-      terminal().print(output == Output.json ? shown.json() + "\n" : told(shown.value()));
-      return ExitCode.DONE;
+      return print(shown, this::told);
     }
     return order(
         api,

@@ -80,11 +80,7 @@ public final class StartCommand extends NewRunCommand {
     }
     Api.Reply<StartAnswer> reply = api.post("runs", request, StartAnswer.class);
     StartAnswer answer = reply.value();
-    if (output == Output.json) {
-      terminal().print(reply.json() + "\n");
-    } else {
-      terminal().print(told(answer));
-    }
+    print(reply, this::told);
     return watch
         ? new RunWatch(api, terminal(), output, messages()).untilOver(answer.id())
         : ExitCode.DONE;
