@@ -3,7 +3,8 @@
  * runbook.
  *
  * <p>Enter by {@link dev.tasuki.configuration.TasukiConfiguration}. Another key is a component of a
- * record there, and one line in the reader of its section, which asks the {@code Binder} for it.
+ * record there, and one line in the reader of its section (most are in the packages below), which
+ * asks the {@code Binder} for it.
  */
 @NullMarked
 package dev.tasuki.configuration;

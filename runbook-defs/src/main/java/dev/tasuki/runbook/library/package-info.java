@@ -3,7 +3,8 @@
  * ones that Tasuki ships.
  *
  * <p>Enter by {@link dev.tasuki.runbook.library.Library}; a bundle is read and written by {@link
- * dev.tasuki.runbook.library.BundleFile}. The shipped files are resources below this package.
+ * dev.tasuki.runbook.library.BundleFile}. The shipped files are in {@code runbook-defs/library};
+ * the build makes them resources below this package.
  */
 @NullMarked
 package dev.tasuki.runbook.library;

@@ -1,7 +1,7 @@
 /**
- * What can be wrong: places in files, problems, and the one enum of error codes.
+ * What can be wrong: places in files, problems, and how they and errors are worded.
  *
- * <p>Enter by {@link dev.tasuki.values.problem.Problem} and {@link
+ * <p>Enter by {@link dev.tasuki.values.problem.Problem}. The error codes are in {@link
  * dev.tasuki.problem.RunbookError}. Nothing here may know the language, a cloud or a terminal.
  */
 @NullMarked

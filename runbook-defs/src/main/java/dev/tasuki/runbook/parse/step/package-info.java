@@ -1,4 +1,4 @@
-/** The parsers of the kinds of steps; start at StepParser. */
+/** The parsers of the kinds of steps; start at {@link StepParser}. */
 @NullMarked
 package dev.tasuki.runbook.parse.step;
 
