@@ -2,6 +2,7 @@ package dev.tasuki.sandbox;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -59,21 +60,13 @@ final class ClaimedFolder implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot make the folder " + wished, e);
     }
-    throw new RunbookException(
-        RunbookError.USAGE_WRONG,
-        "\"%s\" and %d more beside it belong to sandboxes that run; end some of them"
-            .formatted(wished, MOST - 1));
+    throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("folder.used", wished, MOST - 1));
   }
 
   /** Empty if another sandbox has it. */
   private static Optional<ClaimedFolder> claimOnly(Path folder) throws IOException {
     if (Files.exists(folder) && !ours(folder) && !isEmpty(folder)) {
-      throw new RunbookException(
-          RunbookError.USAGE_WRONG,
-          "\""
-              + folder
-              + "\" is not empty and no folder of a sandbox; move it away, or name one that is"
-              + " empty or does not exist");
+      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("folder.foreign", folder));
     }
     if (!OF_THIS_PROCESS.add(folder)) {
       return Optional.empty();

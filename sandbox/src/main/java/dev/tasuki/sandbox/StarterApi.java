@@ -7,6 +7,7 @@ import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -90,7 +91,7 @@ public final class StarterApi {
     if (answer.status() != 200) {
       throw new RunbookException(
           RunbookError.STARTER_UNREACHABLE,
-          "the starter answers " + answer.status() + " for run \"" + id + "\": " + answer.body());
+          Text.of("starter.answers", answer.status(), id, answer.body()));
     }
     return Json.read(answer.body(), RunPage.class);
   }
@@ -133,7 +134,7 @@ public final class StarterApi {
           response.headers().firstValue("Retry-After").orElse(""));
     } catch (IOException e) {
       throw new RunbookException(
-          RunbookError.STARTER_UNREACHABLE, "the starter at " + base + " does not answer", e);
+          RunbookError.STARTER_UNREACHABLE, Text.of("starter.silent", base).english(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new RunbookException(

@@ -5,6 +5,7 @@ import dev.tasuki.incidents.rule.IncidentRules;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.VisibleText;
 import java.util.Collections;
 import java.util.Optional;
@@ -56,9 +57,7 @@ public record IncidentSettings(
   public void checkForDrills(String target) {
     if (!forDrills(target)) {
       throw new RunbookException(
-          RunbookError.NOT_ALLOWED,
-          "a drill cannot use \"%s\", which is not marked for drills; mark a target with \"drills: true\" in tasuki.yml"
-              .formatted(ShortText.of(VisibleText.of(target), 60)));
+          RunbookError.NOT_ALLOWED, Text.of("unmarked", ShortText.of(VisibleText.of(target), 60)));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.configuration.installation;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -41,9 +42,7 @@ public final class Ports {
       }
     }
     throw new RunbookException(
-        RunbookError.PORT_TAKEN,
-        "no port from %d to %d is free on 127.0.0.1; close some programs and try again"
-            .formatted(LOWEST, LOWEST + COUNT - 1));
+        RunbookError.PORT_TAKEN, Text.of("port.none", LOWEST, LOWEST + COUNT - 1));
   }
 
   /** The wished port if it is free, otherwise another. */

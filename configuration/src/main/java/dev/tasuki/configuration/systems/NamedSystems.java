@@ -4,6 +4,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -63,12 +64,11 @@ public record NamedSystems(SortedMap<String, NamedSystem> byName, boolean allowL
     throw new RunbookException(
         RunbookError.TARGET_UNCONFIGURED,
         found.isEmpty()
-            ? "tasuki.yml has no system (%s) for the target \"%s\"; add one under systems"
-                .formatted(wanted, target.name())
-            : "several systems (%s) serve the target \"%s\"; name one in the step, or give each its targets in tasuki.yml"
-                .formatted(
-                    found.stream().map(NamedSystem::name).collect(Collectors.joining(", ")),
-                    target.name()));
+            ? Text.of("system.none", wanted, target.name())
+            : Text.of(
+                "system.several",
+                found.stream().map(NamedSystem::name).collect(Collectors.joining(", ")),
+                target.name()));
   }
 
   private static int nearness(NamedSystem system, Target target) {

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.library;
 
+import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileVisitOption;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -32,9 +32,7 @@ public final class ServiceFolder {
   /** Those that are not empty. Throws what the YAML parser throws. */
   public static List<Object> documents(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return StreamSupport.stream(
-              new Load(LoadSettings.builder().build()).loadAllFromInputStream(in).spliterator(),
-              false)
+      return Streams.stream(new Load(LoadSettings.builder().build()).loadAllFromInputStream(in))
           .filter(Objects::nonNull)
           .toList();
     }

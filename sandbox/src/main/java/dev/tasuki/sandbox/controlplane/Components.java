@@ -1,5 +1,7 @@
 package dev.tasuki.sandbox.controlplane;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
@@ -8,10 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The five processes: how each is started. */
 final class Components {
@@ -195,11 +195,7 @@ final class Components {
 
   private static void delete(Path old) throws IOException {
     if (Files.exists(old)) {
-      try (Stream<Path> all = Files.walk(old)) {
-        for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(path);
-        }
-      }
+      MoreFiles.deleteRecursively(old, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 }

@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.StreamSupport;
 
 /** A real control plane as the cluster of a sandbox; kwok simulates its kubelets. */
 public final class RealCluster implements KubernetesCluster {
@@ -249,7 +248,7 @@ public final class RealCluster implements KubernetesCluster {
   }
 
   private List<JsonNode> items(String path) {
-    return StreamSupport.stream(api.get(path).path("items").spliterator(), false).toList();
+    return api.get(path).path("items").valueStream().toList();
   }
 
   @Override

@@ -19,6 +19,7 @@ import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -96,11 +97,7 @@ final class Demo {
             : "";
     if (id.isEmpty()) {
       throw new RunbookException(
-          RunbookError.INTERNAL_ERROR,
-          "the starter answered the alert with "
-              + answer.status()
-              + " and no run: "
-              + answer.body());
+          RunbookError.INTERNAL_ERROR, Text.of("demo.no-run", answer.status(), answer.body()));
     }
     return id;
   }
@@ -123,12 +120,7 @@ final class Demo {
       page.ifPresent(this::answer);
       if (keyboard.isEmpty() && System.nanoTime() - begin > UNATTENDED_LIMIT.toNanos()) {
         throw new RunbookException(
-            RunbookError.STEP_LATE,
-            "the run \""
-                + run
-                + "\" has not ended after "
-                + UNATTENDED_LIMIT.toMinutes()
-                + " minutes");
+            RunbookError.STEP_LATE, Text.of("demo.late", run, UNATTENDED_LIMIT.toMinutes()));
       }
       Await.pause(GLANCE);
     }

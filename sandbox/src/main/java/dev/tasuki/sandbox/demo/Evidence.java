@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * What the fakes saw, compared with what should have happened, each change once.
@@ -103,7 +102,9 @@ record Evidence(String node, String instance, SortedSet<String> pods) {
   }
 
   private static boolean ready(JsonNode object) {
-    return StreamSupport.stream(object.at("/status/conditions").spliterator(), false)
+    return object
+        .at("/status/conditions")
+        .valueStream()
         .anyMatch(
             each ->
                 each.path("type").asText().equals("Ready")

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -130,13 +131,10 @@ public final class LoopbackHttp implements AutoCloseable {
       server.start();
       return http;
     } catch (BindException e) {
-      throw new RunbookException(
-          RunbookError.PORT_TAKEN,
-          "port \"" + port + "\" of 127.0.0.1 is taken; stop what listens there and try again",
-          e);
+      throw new RunbookException(RunbookError.PORT_TAKEN, Text.of("port.taken", port).english(), e);
     } catch (IOException e) {
       throw new RunbookException(
-          RunbookError.PORT_TAKEN, "cannot listen on port \"" + port + "\" of 127.0.0.1", e);
+          RunbookError.PORT_TAKEN, Text.of("port.listen", port).english(), e);
     }
   }
 

@@ -2,8 +2,6 @@ package dev.tasuki.sandbox.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
-import java.util.stream.StreamSupport;
 
 /** Reads what the fake needs of any object. */
 final class Fields {
@@ -35,7 +33,9 @@ final class Fields {
 
   /** Whether the condition of this type is {@code True}. */
   static boolean condition(JsonNode object, String type) {
-    return list(object.at("/status/conditions")).stream()
+    return object
+        .at("/status/conditions")
+        .valueStream()
         .anyMatch(
             each ->
                 each.path("type").asText().equals(type)
@@ -49,11 +49,9 @@ final class Fields {
 
   /** Whether the object's controller has this UID. */
   static boolean ownedBy(JsonNode object, String uid) {
-    return list(object.at("/metadata/ownerReferences")).stream()
+    return object
+        .at("/metadata/ownerReferences")
+        .valueStream()
         .anyMatch(owner -> owner.path("uid").asText().equals(uid));
-  }
-
-  static List<JsonNode> list(JsonNode array) {
-    return StreamSupport.stream(array.spliterator(), false).toList();
   }
 }

@@ -54,7 +54,8 @@ final class Patches {
    */
   static String difference(ObjectNode before, ObjectNode after) {
     List<String> lines =
-        Fields.list(JsonDiff.asJson(before, after)).stream()
+        JsonDiff.asJson(before, after)
+            .valueStream()
             .filter(
                 op ->
                     NO_CHANGE_OF_SUBSTANCE.stream().noneMatch(op.path("path").asText()::startsWith))

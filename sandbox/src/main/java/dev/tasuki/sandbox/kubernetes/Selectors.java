@@ -31,13 +31,15 @@ final class Selectors {
         selector.path("matchLabels").properties().stream()
             .allMatch(wanted -> labels.path(wanted.getKey()).equals(wanted.getValue()));
     return equal
-        && Fields.list(selector.path("matchExpressions")).stream()
+        && selector
+            .path("matchExpressions")
+            .valueStream()
             .allMatch(expression -> expression(expression, labels));
   }
 
   private static boolean expression(JsonNode expression, JsonNode labels) {
     JsonNode label = labels.path(expression.path("key").asText());
-    boolean among = Fields.list(expression.path("values")).contains(label);
+    boolean among = expression.path("values").valueStream().anyMatch(label::equals);
     return switch (expression.path("operator").asText()) {
       case "In" -> among;
       case "NotIn" -> !among;

@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.process;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -77,12 +78,12 @@ public final class ChildProcess implements AutoCloseable {
     } catch (IOException e) {
       throw new RunbookException(
           RunbookError.TOOL_MISSING,
-          "cannot start "
-              + launch.name()
-              + " (\""
-              + launch.command().getFirst()
-              + "\"): "
-              + e.getMessage(),
+          Text.of(
+                  "process.start",
+                  launch.name(),
+                  launch.command().getFirst(),
+                  String.valueOf(e.getMessage()))
+              .english(),
           e);
     }
   }
@@ -120,20 +121,14 @@ public final class ChildProcess implements AutoCloseable {
     if (alive() && inTime) {
       return this;
     }
-    String what =
-        alive()
-            ? "is not ready after " + atMost.toSeconds() + " s"
-            : "ended with code " + process.exitValue() + " while it was starting";
+    boolean late = alive();
     kill();
     throw new RunbookException(
         RunbookError.TOOL_MISSING,
-        launch.name()
-            + " "
-            + what
-            + "; the end of its log \""
-            + launch.log()
-            + "\":\n"
-            + endOfLog());
+        late
+            ? Text.of("process.late", launch.name(), atMost.toSeconds(), launch.log(), endOfLog())
+            : Text.of(
+                "process.ended", launch.name(), process.exitValue(), launch.log(), endOfLog()));
   }
 
   /** Ends it with SIGKILL, as a crash would, and waits until it is gone. */

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.testing;
 
+import com.google.common.base.Throwables;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.workflows.run.RunbookWorkflow;
 import io.temporal.common.WorkflowExecutionHistory;
@@ -29,14 +30,10 @@ final class Replays implements AutoCloseable {
     } catch (Exception e) {
       return Optional.of(
           "the history of \"%s\" does not replay: %s"
-              .formatted(history.getWorkflowExecution().getWorkflowId(), deepest(e)));
+              .formatted(
+                  history.getWorkflowExecution().getWorkflowId(),
+                  Throwables.getRootCause(e).getMessage()));
     }
-  }
-
-  private static String deepest(Throwable thrown) {
-    return thrown.getCause() == null
-        ? String.valueOf(thrown.getMessage())
-        : deepest(thrown.getCause());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.testing;
 
+import com.google.common.base.Throwables;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.PersonAct;
 import dev.tasuki.runbook.testing.RunbookTestCase;
@@ -143,9 +144,9 @@ final class RunbookTestRun {
     } catch (WorkflowException e) {
       // Failed, refused to start, or stopped since the test has failed: its view says more.
       if (view(id).isEmpty()) {
-        ledger.failure("the run could not begin: " + deepest(e));
+        ledger.failure("the run could not begin: " + Throwables.getRootCause(e).getMessage());
       } else if (ledger.failures().isEmpty() && !view(id).orElseThrow().state().ended()) {
-        ledger.failure("the run broke off: " + deepest(e));
+        ledger.failure("the run broke off: " + Throwables.getRootCause(e).getMessage());
       }
       return Optional.empty();
     } catch (TimeoutException e) {
@@ -161,12 +162,6 @@ final class RunbookTestRun {
     } catch (WorkflowNotFoundException e) {
       // It has ended by itself.
     }
-  }
-
-  private static String deepest(Throwable thrown) {
-    return thrown.getCause() == null
-        ? String.valueOf(thrown.getMessage())
-        : deepest(thrown.getCause());
   }
 
   private StartRecord start() {

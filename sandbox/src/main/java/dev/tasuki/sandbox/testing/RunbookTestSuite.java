@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
@@ -72,7 +73,9 @@ public final class RunbookTestSuite {
     for (Path file : files) {
       Problems problems = new Problems();
       Optional<SourceText> source = SourceText.read(file, problems);
-      sources.add(source.orElseThrow(() -> unreadable(problems.sorted().getFirst().message())));
+      sources.add(
+          source.orElseThrow(
+              () -> unreadable(Text.unkeyed(problems.sorted().getFirst().message()))));
     }
     return sources;
   }
@@ -84,7 +87,7 @@ public final class RunbookTestSuite {
     }
     Path beside = file.resolveSibling(name.replaceFirst("\\.ya?ml$", "") + TEST);
     if (!Files.exists(beside)) {
-      throw unreadable("\"%s\" has no tests; they would stand in \"%s\"".formatted(file, beside));
+      throw unreadable(Text.of("no-tests-they", file, beside));
     }
     return beside;
   }
@@ -103,13 +106,10 @@ public final class RunbookTestSuite {
     return Library.shippedTests().stream()
         .filter(source -> source.file().endsWith(":" + id + TEST))
         .findFirst()
-        .orElseThrow(
-            () ->
-                unreadable(
-                    "there is no file, folder or shipped runbook \"%s\" to test".formatted(id)));
+        .orElseThrow(() -> unreadable(Text.of("there-no-file", id)));
   }
 
-  private static RunbookException unreadable(String message) {
+  private static RunbookException unreadable(Text message) {
     return new RunbookException(RunbookError.FILE_UNREADABLE, message);
   }
 }

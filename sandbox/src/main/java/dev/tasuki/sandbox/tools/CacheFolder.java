@@ -4,6 +4,7 @@ import dev.tasuki.configuration.installation.UserFolder;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -71,7 +72,7 @@ final class CacheFolder {
       }
       return ready;
     } catch (IOException e) {
-      throw Missing.because("cannot write to \"" + folder + "\": " + e.getMessage(), e);
+      throw Missing.because(Text.of("tools.write", folder, String.valueOf(e.getMessage())), e);
     } finally {
       IN_THIS_JVM.unlock();
     }
@@ -97,7 +98,7 @@ final class CacheFolder {
       try {
         all.append(Files.readString(pin));
       } catch (IOException e) {
-        throw Missing.because("cannot read \"" + pin + "\", which says what to fetch", e);
+        throw Missing.because(Text.of("tools.fetch", pin), e);
       }
     }
     return Json.digestOfText(all.toString()).substring("sha256:".length()).substring(0, 12);

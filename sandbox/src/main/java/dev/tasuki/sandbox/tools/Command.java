@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.tools;
 
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -42,13 +43,13 @@ final class Command {
               });
       if (process.waitFor() != 0) {
         throw Missing.because(
-            "cannot " + purpose + " with \"" + command.getFirst() + "\":\n" + end);
+            Text.of("tools.failed", Text.unkeyed(purpose), command.getFirst(), end));
       }
       return end.toString();
     } catch (InterruptedException e) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
-      throw Missing.because("interrupted while trying to " + purpose, e);
+      throw Missing.because(Text.of("tools.interrupted", Text.unkeyed(purpose)), e);
     } finally {
       process.destroyForcibly();
     }

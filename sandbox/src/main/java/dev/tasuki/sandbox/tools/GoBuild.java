@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.tools;
 
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,9 +116,9 @@ final class GoBuild {
       if (line.find()) {
         return line.group("version");
       }
-      throw Missing.because("\"" + file + "\" requires no \"" + program.module() + "\"");
+      throw Missing.because(Text.of("tools.requires", file, program.module()));
     } catch (IOException e) {
-      throw Missing.because("cannot read \"" + file + "\", which says what to build", e);
+      throw Missing.because(Text.of("tools.build", file), e);
     }
   }
 
@@ -149,19 +150,12 @@ final class GoBuild {
   private void requireGo() throws IOException {
     Path go =
         SearchPath.find(environment.getOrDefault("PATH", ""), "go")
-            .orElseThrow(
-                () ->
-                    Missing.because(
-                        tool.title()
-                            + " is neither in KUBEBUILDER_ASSETS nor on the PATH nor in the tools"
-                            + " cache, and there is no \"go\" on the PATH to build it with; install"
-                            + " Go 1.26 or newer"));
+            .orElseThrow(() -> Missing.because(Text.of("tools.no-go", Text.unkeyed(tool.title()))));
     String said =
         Command.run(List.of(go.toString(), "version"), Map.of(), "ask for Go's version", _ -> {});
     Matcher version = GO_VERSION.matcher(said);
     if (!version.find() || Integer.parseInt(version.group(1)) < OLDEST_GO_MINOR) {
-      throw Missing.because(
-          "\"%s\" says that it is \"%s\"; install Go 1.26 or newer".formatted(go, said.strip()));
+      throw Missing.because(Text.of("tools.old-go", go, said.strip()));
     }
   }
 }

@@ -2,20 +2,18 @@ package dev.tasuki.sandbox.tools;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 
 /** Says which tool is missing, and what to do. */
 final class Missing {
-  private static final String ADVICE =
-      "\nThe demo and the tests with servers need these tools; try again with \"./tasuki tools\", or"
-          + " \"./tasuki tools --kubernetes\" for a control plane.";
 
   private Missing() {}
 
-  static RunbookException because(String message) {
-    return new RunbookException(RunbookError.TOOL_MISSING, message + ADVICE);
+  static RunbookException because(Text what) {
+    return new RunbookException(RunbookError.TOOL_MISSING, Text.of("tools", what));
   }
 
-  static RunbookException because(String message, Throwable cause) {
-    return new RunbookException(RunbookError.TOOL_MISSING, message + ADVICE, cause);
+  static RunbookException because(Text what, Throwable cause) {
+    return new RunbookException(RunbookError.TOOL_MISSING, Text.of("tools", what).english(), cause);
   }
 }

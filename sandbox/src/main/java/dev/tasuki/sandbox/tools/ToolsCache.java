@@ -3,6 +3,7 @@ package dev.tasuki.sandbox.tools;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -145,9 +146,7 @@ public final class ToolsCache {
       return new PrometheusPrograms(prometheus.get(), promtool.get());
     }
     if (onPath("apt-get").isEmpty() || onPath("dpkg").isEmpty()) {
-      throw Missing.because(
-          "\"promtool\" and \"prometheus\" are not on the PATH, and this is no Debian that has a"
-              + " package of them; install Prometheus 2.42 or newer");
+      throw Missing.because(Text.of("tools.prometheus"));
     }
     return PrometheusPrograms.in(programsOfPackage("prometheus"));
   }
@@ -246,13 +245,7 @@ public final class ToolsCache {
   }
 
   private void install(Path ready) throws IOException {
-    Path python =
-        onPath("python3")
-            .orElseThrow(
-                () ->
-                    Missing.because(
-                        "\"python3\" is not on the PATH; install Python 3.10 or newer with its venv"
-                            + " module"));
+    Path python = onPath("python3").orElseThrow(() -> Missing.because(Text.of("tools.python")));
     // A virtual environment holds its own absolute path, so it is made in place and its marker is
     // what appears atomically.
     progress.accept(messages.text("fetching", ready));
