@@ -3,6 +3,7 @@ package dev.tasuki.activity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activity.Hand.Outcome;
@@ -12,6 +13,7 @@ import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode.Output;
+import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -96,6 +98,19 @@ final class PreparingHandlerTest {
     Look look = Prepared.change(fact(1), effects, () -> "sent").look(Fidelity.FULL);
 
     assertThat(look.effectTexts()).map(text -> text.in(Locale.JAPANESE)).isEqualTo(effects);
+  }
+
+  @Test
+  void aLookOfAnOwnActionIsNotTranslatedButOneOfAnOldHistoryIs() {
+    String effect = "the pod is gone";
+    Look own = new Look(new TreeMap<>(), List.of(effect), Fidelity.FULL);
+    ObjectNode stored = Json.read(Json.write(own), ObjectNode.class);
+    Look carried = Json.read(stored.toString(), Look.class);
+    stored.remove("effectTexts");
+    Look old = Json.read(stored.toString(), Look.class);
+
+    assertThat(carried.effectTexts().getFirst().in(Locale.JAPANESE)).isEqualTo(effect);
+    assertThat(old.effectTexts().getFirst().in(Locale.JAPANESE)).doesNotContain("is gone");
   }
 
   @Test

@@ -28,9 +28,9 @@ public record Look(
     effectTexts = Text.beside(effects, effectTexts);
   }
 
-  /** With effects in English only. */
+  /** With effects that are shown as they are, in every language. */
   public Look(SortedMap<String, Object> facts, List<String> effects, Fidelity fidelity) {
-    this(facts, effects, fidelity, List.of());
+    this(facts, effects, fidelity, effects.stream().map(Text::literal).toList());
   }
 
   /** With effects for every language. */
