@@ -3,6 +3,7 @@ package dev.tasuki.activity;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.values.message.Text;
 
 /**
  * Does one action.
@@ -43,6 +44,6 @@ public sealed interface ActionHandler<I extends Record, O> extends Hand<I, O>
    */
   @Override
   default ProbeAnswer probe(I input, Attempt lost) {
-    return new ProbeAnswer.CannotTell(contract().name() + " has no probe");
+    return new ProbeAnswer.CannotTell(Text.of("probe.none", contract().name()).english());
   }
 }

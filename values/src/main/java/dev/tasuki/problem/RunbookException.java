@@ -18,6 +18,11 @@ public final class RunbookException extends RuntimeException {
     this.text = text;
   }
 
+  public RunbookException(RunbookError error, Text text, Throwable cause) {
+    this(error, text);
+    initCause(cause);
+  }
+
   public RunbookException(RunbookError error, String message) {
     this(error, Text.unkeyed(String.valueOf(message)));
   }

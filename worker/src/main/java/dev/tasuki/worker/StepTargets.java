@@ -8,6 +8,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.record.Target;
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 import java.util.Set;
 
@@ -43,12 +44,11 @@ public final class StepTargets implements EngineActivity<TargetRequest, Target> 
             () ->
                 new RunbookException(
                     RunbookError.TARGET_UNCONFIGURED,
-                    "no cluster or account \""
-                        + request.name()
-                        + "\" is configured on this worker; clusters: "
-                        + listed(configuration.clusters().keySet())
-                        + "; accounts: "
-                        + listed(configuration.accounts().keySet())));
+                    Text.of(
+                        "target.unknown",
+                        request.name(),
+                        listed(configuration.clusters().keySet()),
+                        listed(configuration.accounts().keySet()))));
   }
 
   /** The place of a name; empty where none is configured. */

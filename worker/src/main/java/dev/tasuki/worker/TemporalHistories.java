@@ -8,6 +8,7 @@ import dev.tasuki.activities.trust.RunHistories;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.RunInput;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -151,32 +152,34 @@ public final class TemporalHistories implements RunHistories {
     return HexFormat.of().formatHex(bytes.toByteArray());
   }
 
+  /** An empty run id means the latest execution. Temporal's refusals are thrown as they are. */
+  static GetWorkflowExecutionHistoryResponse page(
+      WorkflowClient client, String workflowId, String runId, int events, ByteString token) {
+    return client
+        .getWorkflowServiceStubs()
+        .blockingStub()
+        .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+        .getWorkflowExecutionHistory(
+            GetWorkflowExecutionHistoryRequest.newBuilder()
+                .setNamespace(client.getOptions().getNamespace())
+                .setExecution(
+                    WorkflowExecution.newBuilder().setWorkflowId(workflowId).setRunId(runId))
+                .setMaximumPageSize(events)
+                .setNextPageToken(token)
+                .build());
+  }
+
   private Optional<GetWorkflowExecutionHistoryResponse> page(
       String workflowId, String runId, int events, ByteString token) {
     try {
-      return Optional.of(
-          client
-              .getWorkflowServiceStubs()
-              .blockingStub()
-              .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
-              .getWorkflowExecutionHistory(
-                  GetWorkflowExecutionHistoryRequest.newBuilder()
-                      .setNamespace(client.getOptions().getNamespace())
-                      .setExecution(
-                          WorkflowExecution.newBuilder().setWorkflowId(workflowId).setRunId(runId))
-                      .setMaximumPageSize(events)
-                      .setNextPageToken(token)
-                      .build()));
+      return Optional.of(page(client, workflowId, runId, events, token));
     } catch (StatusRuntimeException e) {
       Status.Code code = e.getStatus().getCode();
       if (code == Status.Code.NOT_FOUND || code == Status.Code.INVALID_ARGUMENT) {
         return Optional.empty();
       }
       throw new RunbookException(
-          RunbookError.TEMPORAL_UNREACHABLE,
-          "Temporal did not say how run \"%s\" began (%s), so nothing was done"
-              .formatted(workflowId, code),
-          e);
+          RunbookError.TEMPORAL_UNREACHABLE, Text.of("start.unread", workflowId, code), e);
     }
   }
 

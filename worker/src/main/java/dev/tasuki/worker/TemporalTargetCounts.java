@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.CountedTargets;
 import dev.tasuki.protocol.activity.TargetClaim;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.targetcount.TargetCountWorkflow;
 import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
@@ -65,8 +66,6 @@ final class TemporalTargetCounts implements TargetCounts {
 
   private static RunbookException uncounted(Exception cause) {
     return new RunbookException(
-        RunbookError.TEMPORAL_UNREACHABLE,
-        "the targets of this run could not be counted in Temporal, so the change was not sent",
-        cause);
+        RunbookError.TEMPORAL_UNREACHABLE, Text.of("targets.uncounted"), cause);
   }
 }

@@ -5,19 +5,15 @@ import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Canceller;
-import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.WorkflowExecutionCancelRequestedEventAttributes;
-import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryRequest;
 import io.temporal.api.workflowservice.v1.GetWorkflowExecutionHistoryResponse;
 import io.temporal.client.WorkflowClient;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** Reads in a run's history who cancelled it, which the run itself is not told. */
 public final class WhoCancelled implements EngineActivity<RunReference, Canceller> {
   private static final int PAGE_EVENTS = 1_000;
-  private static final long ANSWER_SECONDS = 10;
 
   private final WorkflowClient client;
 
@@ -39,7 +35,9 @@ public final class WhoCancelled implements EngineActivity<RunReference, Cancelle
   public Canceller run(RunReference run) {
     ByteString next = ByteString.EMPTY;
     do {
-      GetWorkflowExecutionHistoryResponse page = page(run.workflowId(), next);
+      // A refusal of Temporal passes, or the run says that the canceller is unknown.
+      GetWorkflowExecutionHistoryResponse page =
+          TemporalHistories.page(client, run.workflowId(), "", PAGE_EVENTS, next);
       Optional<Canceller> found =
           page.getHistory().getEventsList().stream()
               .filter(HistoryEvent::hasWorkflowExecutionCancelRequestedEventAttributes)
@@ -60,20 +58,5 @@ public final class WhoCancelled implements EngineActivity<RunReference, Cancelle
         asked.hasExternalWorkflowExecution()
             ? "run " + asked.getExternalWorkflowExecution().getWorkflowId()
             : asked.getIdentity());
-  }
-
-  /** What Temporal says no to is thrown as it is: it passes, or the run says that it is unknown. */
-  private GetWorkflowExecutionHistoryResponse page(String workflowId, ByteString token) {
-    return client
-        .getWorkflowServiceStubs()
-        .blockingStub()
-        .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
-        .getWorkflowExecutionHistory(
-            GetWorkflowExecutionHistoryRequest.newBuilder()
-                .setNamespace(client.getOptions().getNamespace())
-                .setExecution(WorkflowExecution.newBuilder().setWorkflowId(workflowId))
-                .setMaximumPageSize(PAGE_EVENTS)
-                .setNextPageToken(token)
-                .build());
   }
 }

@@ -17,6 +17,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.iam.AccountScope;
 import dev.tasuki.runbook.iam.SessionPolicies;
+import dev.tasuki.values.message.Text;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -61,8 +62,11 @@ public final class AccountAccess implements AwsAccess {
     } catch (SdkException e) {
       throw new RunbookException(
           AwsFailures.ofCredentials(e),
-          "%s was not sent, for want of credentials of the account \"%s\": %s"
-              .formatted(call, account.name(), ConfiguredAccounts.reason(e)));
+          Text.of(
+              "aws.no-credentials",
+              call,
+              account.name(),
+              Text.unkeyed(ConfiguredAccounts.reason(e))));
     }
   }
 
@@ -86,8 +90,7 @@ public final class AccountAccess implements AwsAccess {
     if (!listed || !AwsPartitions.of(call.region()).equals(account.partition())) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED,
-          "%s was not sent to the region \"%s\": accounts.%s.regions allows %s"
-              .formatted(call, call.region(), account.name(), String.join(", ", allowed)));
+          Text.of("aws.region", call, call.region(), account.name(), String.join(", ", allowed)));
     }
   }
 
@@ -133,8 +136,7 @@ public final class AccountAccess implements AwsAccess {
     if (!id.equals(account.id())) {
       throw new RunbookException(
           RunbookError.TARGET_DENIED,
-          "nothing was changed: the step is meant for account %s, and on this worker \"%s\" is account %s"
-              .formatted(id, account.name(), account.id()));
+          Text.of("account.other-id", id, account.name(), account.id()));
     }
   }
 
@@ -143,8 +145,7 @@ public final class AccountAccess implements AwsAccess {
     if (!caller.account().equals(account.id())) {
       throw new RunbookException(
           RunbookError.TARGET_DENIED,
-          "nothing was changed: the step is meant for account %s, and the credentials of \"%s\" are those of \"%s\""
-              .formatted(account.id(), account.name(), caller.arn()));
+          Text.of("account.other-caller", account.id(), account.name(), caller.arn()));
     }
   }
 

@@ -6,6 +6,7 @@ import dev.tasuki.activities.aws.call.NoAwsAnswer;
 import dev.tasuki.activities.dispatch.FailureReader;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import java.util.Objects;
 import java.util.Optional;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -24,11 +25,11 @@ public final class AwsFailures implements FailureReader {
       case NoAwsAnswer none -> Optional.of(none.failure());
       case AwsServiceException answer -> read(ErrorCodes.of(answer));
       case ApiCallTimeoutException late ->
-          Optional.of(new TargetFailure.Unanswered("AWS did not answer in time"));
+          Optional.of(new TargetFailure.Unanswered(Text.of("aws.timeout")));
       case ApiCallAttemptTimeoutException late ->
-          Optional.of(new TargetFailure.Unanswered("AWS did not answer in time"));
+          Optional.of(new TargetFailure.Unanswered(Text.of("aws.timeout")));
       case AbortedException aborted ->
-          Optional.of(new TargetFailure.Unanswered("the request to AWS was broken off"));
+          Optional.of(new TargetFailure.Unanswered(Text.of("aws.aborted")));
       case SdkClientException client when client.getCause() == null -> unsigned(client);
       default -> Optional.empty();
     };
@@ -40,9 +41,7 @@ public final class AwsFailures implements FailureReader {
     return message.startsWith("Unable to load credentials")
         ? Optional.of(
             new TargetFailure.Refused(
-                RunbookError.TARGET_DENIED,
-                "the worker has no AWS credentials for this account",
-                Optional.empty()))
+                RunbookError.TARGET_DENIED, Text.of("account.no-credentials"), Optional.empty()))
         : Optional.empty();
   }
 

@@ -12,6 +12,7 @@ import dev.tasuki.configuration.targets.AccountRole;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
+import dev.tasuki.values.message.Text;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -107,16 +108,14 @@ public final class ConfiguredAccounts implements AutoCloseable {
         .orElseThrow(
             () ->
                 new RunbookException(
-                    RunbookError.TARGET_UNCONFIGURED,
-                    "this worker's configuration has no account \"%s\"".formatted(name)));
+                    RunbookError.TARGET_UNCONFIGURED, Text.of("account.unknown", name)));
   }
 
   /** The account that a target stands in; throws likewise. */
   Account of(Target target) {
     if (target.account().isEmpty()) {
       throw new RunbookException(
-          RunbookError.TARGET_UNCONFIGURED,
-          "\"%s\" stands in no AWS account; name one in tasuki.yml".formatted(target.name()));
+          RunbookError.TARGET_UNCONFIGURED, Text.of("account.none", target.name()));
     }
     return named(target.account());
   }

@@ -4,6 +4,7 @@ import dev.tasuki.activities.kubernetes.access.EksTokens;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -88,14 +89,12 @@ public final class PresignedTokens implements EksTokens, AutoCloseable {
     try {
       return provider.resolveCredentials();
     } catch (SdkException e) {
+      Text owner = account.isEmpty() ? Text.of("worker-itself") : Text.of("the-account", account);
+      Text whose = login.role().map(role -> Text.of("for-role", owner, role)).orElse(owner);
+      Text why = Text.unkeyed(String.valueOf(e.getMessage()));
       throw new RunbookException(
           AwsFailures.ofCredentials(e),
-          "nothing was sent to the EKS cluster \"%s\": no credentials of %s%s: %s"
-              .formatted(
-                  login.cluster(),
-                  account.isEmpty() ? "the worker itself" : "the account \"" + account + "\"",
-                  login.role().map(role -> " for the role \"" + role + "\"").orElse(""),
-                  e.getMessage()),
+          Text.of("eks.no-credentials", login.cluster(), whose, why),
           e);
     }
   }

@@ -6,6 +6,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.iam.SessionPolicies;
+import dev.tasuki.values.message.Text;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -91,8 +92,7 @@ public final class PresignedUploads implements Uploads {
     } catch (SdkException e) {
       throw new RunbookException(
           AwsFailures.ofCredentials(e),
-          "nothing was asked of the cluster: no credentials of the account \"%s\" to sign the upload: %s"
-              .formatted(account.name(), ConfiguredAccounts.reason(e)),
+          Text.of("upload.no-credentials", account.name(), ConfiguredAccounts.reason(e)),
           e);
     }
   }

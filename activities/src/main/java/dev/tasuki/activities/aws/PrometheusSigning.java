@@ -2,6 +2,7 @@ package dev.tasuki.activities.aws;
 
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.util.Map;
@@ -45,7 +46,7 @@ public record PrometheusSigning(ConfiguredAccounts accounts, NamedSystem system)
     } catch (SdkException e) {
       throw new RunbookException(
           AwsFailures.ofCredentials(e),
-          "the system \"%s\" was not asked: %s".formatted(system.name(), e.getMessage()),
+          Text.of("http.unasked", system.name(), Text.unkeyed(String.valueOf(e.getMessage()))),
           e);
     }
   }

@@ -69,7 +69,7 @@ public final class ReplaceInstanceHandler implements PreparingHandler<Input, Out
             ReplaceInstance.GROUP,
             member.group(),
             "line",
-            "terminates instance %s of group %s".formatted(member.instanceId(), member.group())));
+            Text.of("instance.terminating", member.instanceId(), member.group()).english()));
     String activityId = aws.change(attempt, termination(input, member)).text("activity.activityId");
     return new Output(true, member.instanceId(), member.group(), activityId);
   }
@@ -110,9 +110,7 @@ public final class ReplaceInstanceHandler implements PreparingHandler<Input, Out
                         .map(NodeFields::instanceId)
                         .filter(id -> !id.isEmpty()));
     if (known.isEmpty()) {
-      return new ProbeAnswer.CannotTell(
-          "node \"%s\" is gone, and nothing says which instance was behind it"
-              .formatted(input.node()));
+      return new ProbeAnswer.CannotTell(Text.of("instance.node-gone", input.node()).english());
     }
     String instanceId = known.get();
     Optional<Member> member = members.find(lost, instanceId);
@@ -120,13 +118,16 @@ public final class ReplaceInstanceHandler implements PreparingHandler<Input, Out
       return member.get().leaving()
           ? happened(instanceId, member.get().group())
           : new ProbeAnswer.DidNotHappen(
-              "instance %s is %s in group %s"
-                  .formatted(instanceId, member.get().lifecycle(), member.get().group()));
+              Text.of(
+                      "instance.lifecycle",
+                      instanceId,
+                      member.get().lifecycle(),
+                      member.get().group())
+                  .english());
     }
     return members.ended(lost, instanceId)
         ? happened(instanceId, remembered(call, ReplaceInstance.GROUP).orElse(""))
-        : new ProbeAnswer.CannotTell(
-            "instance %s is in no Auto Scaling group and still runs".formatted(instanceId));
+        : new ProbeAnswer.CannotTell(Text.of("instance.still-runs", instanceId).english());
   }
 
   private static ProbeAnswer happened(String instanceId, String group) {
@@ -148,9 +149,7 @@ public final class ReplaceInstanceHandler implements PreparingHandler<Input, Out
     String instanceId = NodeFields.instanceId(node);
     if (instanceId.isEmpty()) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "node \"%s\" names no EC2 instance as its provider id"
-              .formatted(node.getMetadata().getName()));
+          RunbookError.TARGET_INVALID, Text.of("node.no-instance", node.getMetadata().getName()));
     }
     return instanceId;
   }
@@ -164,10 +163,9 @@ public final class ReplaceInstanceHandler implements PreparingHandler<Input, Out
                 new RunbookException(
                     RunbookError.TARGET_INVALID,
                     Text.of(
-                            "instance.no-group",
-                            instanceId,
-                            call.target().account(),
-                            call.target().region())
-                        .english()));
+                        "instance.no-group",
+                        instanceId,
+                        call.target().account(),
+                        call.target().region())));
   }
 }

@@ -9,6 +9,7 @@ import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.targets.AccountRole;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -108,9 +109,7 @@ final class RoleSessions {
     // STS would quote it in its refusal.
     if (request.externalId() != null && !request.externalId().matches("[\\w+=,.@:/-]{2,1224}")) {
       throw new RunbookException(
-          RunbookError.TARGET_DENIED,
-          "the external id of the role \"%s\" has to be 2 to 1224 letters, digits or _+=,.@:/-"
-              .formatted(request.roleArn()));
+          RunbookError.TARGET_DENIED, Text.of("role.external-id", request.roleArn()));
     }
     // By this clock too, since it may be behind AWS's.
     Instant latest = clock.instant().plus(ASKED);

@@ -22,6 +22,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.trust.Proven;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import io.temporal.activity.Activity;
 import io.temporal.activity.ActivityExecutionContext;
 import io.temporal.activity.ActivityInfo;
@@ -257,8 +258,7 @@ public final class ActionActivity implements DynamicActivity {
       String workflow = info.getWorkflowId();
       String run = info.getWorkflowRunId();
       if (workflow == null || run == null) {
-        throw new RunbookException(
-            RunbookError.RUN_UNPROVEN, "nothing was done for a call that no run made");
+        throw new RunbookException(RunbookError.RUN_UNPROVEN, Text.of("call.no-run"));
       }
       Caller caller = new Caller(workflow, run);
       if (handler.contract().place() != TargetKind.NONE) {
@@ -327,10 +327,7 @@ public final class ActionActivity implements DynamicActivity {
     if (call.mode() != Mode.EXECUTE && facts.risk().lasts()) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
-          handler.contract().name()
-              + " did not act: a run in mode "
-              + call.mode().word()
-              + " changes nothing");
+          Text.of("call.read-only", handler.contract().name(), call.mode().word()));
     }
     Outcome<O> outcome = handler.act(input, attempt);
     ActionAnswer answer = new ActionAnswer(Json.tree(outcome.output()), outcome.changed());

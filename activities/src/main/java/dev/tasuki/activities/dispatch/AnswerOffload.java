@@ -3,6 +3,7 @@ package dev.tasuki.activities.dispatch;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.temporal.common.converter.DataConverter;
 import java.time.Duration;
 
@@ -57,9 +58,7 @@ final class AnswerOffload {
       return ready(answer);
     } catch (RunbookException e) {
       throw new RunbookException(
-          RunbookError.OUTCOME_UNKNOWN,
-          "the target answered, but the answer could not be sent: " + e.getMessage(),
-          e);
+          RunbookError.OUTCOME_UNKNOWN, Text.of("answer.unsent", e.text()), e);
     }
   }
 }

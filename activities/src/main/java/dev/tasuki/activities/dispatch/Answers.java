@@ -12,6 +12,7 @@ import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -25,17 +26,15 @@ final class Answers {
 
   private final StepEvidence evidence;
   private final int mostBytes;
-  private final String advice;
+  private final Text advice;
 
   Answers(Optional<PayloadStore> store) {
     this.evidence = new StepEvidence(store);
     this.mostBytes = store.isPresent() ? STORED_ANSWER_BYTES : ANSWER_BYTES;
     this.advice =
         store.isPresent()
-            ? "ask for less, or write \"keep\" beside it"
-            : "ask for less, write \"keep\" beside it, or write \"evidence: { folder: /some/where }\""
-                + " in tasuki.yml of starter and worker: then up to %d are stored there"
-                    .formatted(STORED_ANSWER_BYTES);
+            ? Text.of("answer.use-keep")
+            : Text.of("answer.use-evidence", STORED_ANSWER_BYTES);
   }
 
   /** Of a probe that found out that the lost attempt happened. */
@@ -101,8 +100,7 @@ final class Answers {
     if (bytes > mostBytes) {
       throw new RunbookException(
           facts.risk().changes() ? RunbookError.INTERNAL_ERROR : RunbookError.TARGET_INVALID,
-          "the answer of %s is %d bytes, more than the %d that a step may have; %s"
-              .formatted(facts.action(), bytes, mostBytes, advice));
+          Text.of("answer.too-large", facts.action(), bytes, mostBytes, advice));
     }
     return answer;
   }

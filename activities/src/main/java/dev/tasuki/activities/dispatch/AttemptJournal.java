@@ -9,6 +9,7 @@ import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.journal.AttemptEntries;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.message.Text;
 import io.temporal.activity.ActivityInfo;
 import io.temporal.failure.ApplicationFailure;
 import java.util.concurrent.CompletableFuture;
@@ -37,9 +38,7 @@ final class AttemptJournal {
   void intend() {
     if (!journal.appendFirst(
         entries.intent(attempt.proven().requester(), attempt.proven().approvers()))) {
-      throw new RunbookException(
-          RunbookError.OUTCOME_UNKNOWN,
-          "the journal shows that this attempt was begun before, so it was not sent again");
+      throw new RunbookException(RunbookError.OUTCOME_UNKNOWN, Text.of("journal.begun"));
     }
     outcomeDue = true;
   }
@@ -51,9 +50,7 @@ final class AttemptJournal {
 
   void answered(ActionAnswer answer) {
     if (outcomeDue && !stored(entries.outcome(answer))) {
-      throw new RunbookException(
-          RunbookError.OUTCOME_UNKNOWN,
-          "the target answered, but the journal did not take the outcome in time");
+      throw new RunbookException(RunbookError.OUTCOME_UNKNOWN, Text.of("journal.outcome-late"));
     }
   }
 

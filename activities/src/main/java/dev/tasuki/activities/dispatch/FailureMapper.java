@@ -122,13 +122,13 @@ public final class FailureMapper {
     }
     return switch (read.get()) {
       case TargetFailure.Refused refused ->
-          details(refused.code(), Text.unkeyed(refused.message()), refused.retryAfter());
+          details(refused.code(), refused.text(), refused.retryAfter());
       case TargetFailure.Unsent unsent ->
-          details(RunbookError.TARGET_UNSENT, Text.unkeyed(unsent.message()), Optional.empty());
+          details(RunbookError.TARGET_UNSENT, unsent.text(), Optional.empty());
       case TargetFailure.Unanswered unanswered ->
           details(
               progress.sent() ? RunbookError.OUTCOME_UNKNOWN : RunbookError.TARGET_TRANSIENT,
-              Text.unkeyed(unanswered.message()),
+              unanswered.text(),
               Optional.empty());
     };
   }

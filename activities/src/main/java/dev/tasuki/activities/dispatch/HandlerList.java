@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -72,20 +73,11 @@ public final class HandlerList {
   RunbookException missing(String action) {
     if (contractOnly(action)) {
       return new RunbookException(
-          RunbookError.ACTION_WITHOUT_HAND,
-          ("this version of Tasuki has no action handler for \"%s\", only its contract; nothing was done: do"
-                  + " it by hand (docs/reference/actions.md says how), or take a version that has one")
-              .formatted(action));
+          RunbookError.ACTION_WITHOUT_HAND, Text.of("handler.unwritten", action));
     }
     return unconfigured.contains(action)
         ? new RunbookException(
-            RunbookError.TARGET_UNCONFIGURED,
-            ("this worker cannot do \"%s\": its tasuki.yml does not configure the system that it"
-                    + " works with; nothing was done")
-                .formatted(action))
-        : new RunbookException(
-            RunbookError.ACTION_UNKNOWN,
-            "this worker has no action handler for \"%s\"; start a worker of a newer release"
-                .formatted(action));
+            RunbookError.TARGET_UNCONFIGURED, Text.of("handler.unconfigured", action))
+        : new RunbookException(RunbookError.ACTION_UNKNOWN, Text.of("handler.unknown", action));
   }
 }

@@ -9,6 +9,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.input.GivenInputs;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.ValueType;
@@ -52,23 +53,22 @@ public final class Inputs {
       if (value.isPresent()) {
         complete.put(input.name(), typed(action, input, value.get()));
       } else if (input.required()) {
-        throw invalid(action, "input \"" + input.name() + "\" is missing");
+        throw invalid(action, Text.of("input.missing", input.name()));
       }
     }
     if (!rest.isEmpty()) {
-      throw invalid(action, "there is no input \"" + rest.firstKey() + "\"");
+      throw invalid(action, Text.of("input.unknown", rest.firstKey()));
     }
     List<String> complaints = GivenInputs.complaints(inputs, given);
     if (!complaints.isEmpty()) {
-      throw invalid(action, String.join("; ", ShortList.of(complaints, MOST_COMPLAINTS)));
+      throw invalid(
+          action, Text.unkeyed(String.join("; ", ShortList.of(complaints, MOST_COMPLAINTS))));
     }
     try {
       return Json.convert(complete, contract.input());
     } catch (IllegalArgumentException e) {
       throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "%s cannot be called: an input is of the wrong type".formatted(action),
-          e);
+          RunbookError.INPUT_INVALID, Text.of("input.wrong-type", action), e);
     }
   }
 
@@ -91,12 +91,15 @@ public final class Inputs {
     }
     String what = "input " + input.name();
     return DurationText.parse(value.toString())
-        .orElseThrow(() -> invalid(action, DurationText.complaint(what, GivenInputs.shown(value))))
+        .orElseThrow(
+            () ->
+                invalid(
+                    action, Text.unkeyed(DurationText.complaint(what, GivenInputs.shown(value)))))
         .toString();
   }
 
-  private static RunbookException invalid(String action, String complaint) {
+  private static RunbookException invalid(String action, Text complaint) {
     return new RunbookException(
-        RunbookError.INPUT_INVALID, "%s cannot be called: %s".formatted(action, complaint));
+        RunbookError.INPUT_INVALID, Text.of("test.cannot-be-called", action, complaint));
   }
 }

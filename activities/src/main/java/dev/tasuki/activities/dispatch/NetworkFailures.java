@@ -1,5 +1,6 @@
 package dev.tasuki.activities.dispatch;
 
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -22,19 +23,17 @@ public final class NetworkFailures implements FailureReader {
     for (int depth = 0; cause != null && depth < DEPTH; depth++, cause = cause.getCause()) {
       if (neverLeft(cause)) {
         return Optional.of(
-            new TargetFailure.Unsent("nothing could be sent: " + CauseText.of(cause)));
+            new TargetFailure.Unsent(Text.of("network.unsent", Text.unkeyed(CauseText.of(cause)))));
       }
       if (cause instanceof CertificateException) {
-        return Optional.of(
-            new TargetFailure.Unsent(
-                "nothing was sent: the server's certificate is not trusted, since no known"
-                    + " authority signed it, or it is another server's or out of date; for a"
-                    + " cluster, name who signs it as its certificate-authority in tasuki.yml"));
+        return Optional.of(new TargetFailure.Unsent(Text.of("network.untrusted")));
       }
       network |= cause instanceof IOException || cause instanceof TimeoutException;
     }
     return network
-        ? Optional.of(new TargetFailure.Unanswered("no answer came: " + CauseText.of(thrown)))
+        ? Optional.of(
+            new TargetFailure.Unanswered(
+                Text.of("network.unanswered", Text.unkeyed(CauseText.of(thrown)))))
         : Optional.empty();
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -32,8 +33,6 @@ record ResetCheck(Optional<Instant> restoredAt) {
   }
 
   static String inWords(String action) {
-    return action
-        + " did not act: the run was set back to an earlier point, and nobody has said yet what it"
-        + " did after that";
+    return Text.of("call.reset", action).english();
   }
 }

@@ -1,24 +1,30 @@
 package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Optional;
 
 /** How a request to a target failed, whatever the target is. */
 public sealed interface TargetFailure {
-  String message();
+  Text text();
+
+  /** In English. */
+  default String message() {
+    return text().english();
+  }
 
   /**
    * The target answered, and its answer says that it did not do it.
    *
    * @param retryAfter how long it asks to wait
    */
-  record Refused(RunbookError code, String message, Optional<Duration> retryAfter)
+  record Refused(RunbookError code, Text text, Optional<Duration> retryAfter)
       implements TargetFailure {}
 
   /** The request never left: nothing listens there, or nobody knows the name. */
-  record Unsent(String message) implements TargetFailure {}
+  record Unsent(Text text) implements TargetFailure {}
 
   /** No answer, or one that does not say whether it was done, such as a 5xx. */
-  record Unanswered(String message) implements TargetFailure {}
+  record Unanswered(Text text) implements TargetFailure {}
 }

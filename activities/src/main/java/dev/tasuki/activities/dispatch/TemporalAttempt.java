@@ -8,6 +8,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.trust.Proven;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -108,8 +109,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   public void fence() {
     refuseIfEnded();
     if (nanos.getAsLong() - deadlineNanos >= 0) {
-      throw new RunbookException(
-          RunbookError.FENCED, "the attempt ran past its time and does not act any more");
+      throw new RunbookException(RunbookError.FENCED, Text.of("attempt.late"));
     }
     pass.check(sent);
     for (int i = 0; i < FENCES; i++) {
@@ -123,16 +123,15 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
           }
         }
         case CANCELLED, GONE -> refuseIfEnded();
-        case UNREACHABLE -> throw unconfirmed("did not confirm");
+        case UNREACHABLE -> throw unconfirmed(Text.of("fence.unanswered"));
       }
     }
-    throw unconfirmed("took too long to confirm");
+    throw unconfirmed(Text.of("fence.slow"));
   }
 
-  private static RunbookException unconfirmed(String what) {
+  private static RunbookException unconfirmed(Text what) {
     return new RunbookException(
-        RunbookError.TEMPORAL_UNREACHABLE,
-        "Temporal " + what + " that this attempt still counts, so nothing more was changed");
+        RunbookError.TEMPORAL_UNREACHABLE, Text.of("fence.unconfirmed", what));
   }
 
   @Override
@@ -156,7 +155,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
       Thread.currentThread().interrupt();
       throw new RunbookException(
           sent ? RunbookError.OUTCOME_UNKNOWN : RunbookError.TARGET_TRANSIENT,
-          "the worker is stopping; the attempt was left half-way",
+          Text.of("attempt.stopping"),
           e);
     }
   }
@@ -224,12 +223,8 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
     switch (standing.get()) {
       case CURRENT, UNREACHABLE -> {}
       case CANCELLED ->
-          throw new RunbookException(
-              RunbookError.CANCELLED, "the step was cancelled; nothing more was changed");
-      case GONE ->
-          throw new RunbookException(
-              RunbookError.FENCED,
-              "Temporal no longer counts this attempt, so nothing more was changed");
+          throw new RunbookException(RunbookError.CANCELLED, Text.of("attempt.cancelled"));
+      case GONE -> throw new RunbookException(RunbookError.FENCED, Text.of("attempt.fenced"));
     }
   }
 }

@@ -7,6 +7,7 @@ import dev.tasuki.protocol.activity.EvidenceRequest;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -31,10 +32,7 @@ public final class StepEvidence {
    */
   public EvidenceReference seal(EvidenceRequest request) {
     if (store.isEmpty()) {
-      throw new RunbookException(
-          RunbookError.CONFIGURATION_INVALID,
-          "there is no place for evidence; write \"evidence: { folder: /some/where }\" in"
-              + " tasuki.yml");
+      throw new RunbookException(RunbookError.CONFIGURATION_INVALID, Text.of("evidence.no-store"));
     }
     try {
       byte[] bytes = Json.write(request).getBytes(StandardCharsets.UTF_8);
@@ -42,8 +40,10 @@ public final class StepEvidence {
     } catch (PayloadStoreException e) {
       throw new RunbookException(
           RunbookError.TARGET_TRANSIENT,
-          "the evidence could not be written to \"%s\": %s"
-              .formatted(store.get().place(), e.getMessage()),
+          Text.of(
+              "evidence.unwritten",
+              store.get().place(),
+              Text.unkeyed(String.valueOf(e.getMessage()))),
           e);
     }
   }

@@ -41,9 +41,7 @@ public record OpenIncidentHandler(IncidentAccess incidents, Optional<String> csi
     boolean drill = occasion.filter(Occasion::drill).isPresent();
     if (occasion.flatMap(Occasion::restrictedTo).isPresent()
         && occasion.flatMap(Occasion::severity).isEmpty()) {
-      throw new RunbookException(
-          RunbookError.INCIDENT_REFUSED,
-          "a restricted run opens no incident; open it yourself, and start the run in it");
+      throw new RunbookException(RunbookError.INCIDENT_REFUSED, Text.of("incident.restricted"));
     }
     Optional<String> there =
         occasion

@@ -11,6 +11,7 @@ import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.incident.IncidentAccess;
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
 /** Gives the command that a step names. */
@@ -55,7 +56,6 @@ public record UpdateIncidentHandler(IncidentAccess incidents)
   private static RunbookException wrong(Input input, String example) {
     return new RunbookException(
         RunbookError.INPUT_INVALID,
-        "\"%s\" is no subject of \"%s\"; write one such as \"%s\""
-            .formatted(input.subject(), input.op(), example));
+        Text.of("incident.subject", input.subject(), input.op(), example));
   }
 }

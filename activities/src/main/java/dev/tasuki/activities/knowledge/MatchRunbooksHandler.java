@@ -12,6 +12,7 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.search.RunbookSearch;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,8 +42,7 @@ public final class MatchRunbooksHandler implements ReadingHandler<Input, Output>
           && !Files.isRegularFile(Path.of(problem.place().file()))) {
         throw new RunbookException(
             RunbookError.TARGET_UNCONFIGURED,
-            "this worker cannot read the runbooks in \"%s\"; give it the files that the starter has"
-                .formatted(problem.place().file()));
+            Text.of("runbooks.unreadable", problem.place().file()));
       }
     }
     return new RunbookSearch(library.runbooks().values());

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.library.ServiceFolder;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -88,7 +89,7 @@ final class ServiceFiles {
   private RunbookException unreadable(Path file, String why) {
     return new RunbookException(
         RunbookError.FILE_UNREADABLE,
-        "the system \"%s\" cannot read \"%s\"; correct that, or its folder in tasuki.yml. The cause: %s"
-            .formatted(system.name(), file, OutsideText.line(why, 300)));
+        Text.of(
+            "services.unreadable", system.name(), file, Text.unkeyed(OutsideText.line(why, 300))));
   }
 }

@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.kubernetes.AccessReview.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -48,9 +49,7 @@ public record AccessReviewHandler(KubernetesClients clients)
     Matcher matcher = ASK.matcher(ask);
     if (!matcher.matches()) {
       throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "\"%s\" is not an access check; write it as \"patch deployments.apps shop\" or \"create pods/eviction\""
-              .formatted(FlatFields.text(ask, 100)));
+          RunbookError.INPUT_INVALID, Text.of("access.bad-check", FlatFields.text(ask, 100)));
     }
     return matcher;
   }

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.kubernetes.ApiHealth.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.net.HttpURLConnection;
@@ -48,8 +49,7 @@ public record ApiHealthHandler(KubernetesClients clients, LongSupplier nanos)
         || said.code() == HttpURLConnection.HTTP_FORBIDDEN) {
       throw new RunbookException(
           RunbookError.TARGET_DENIED,
-          "the API server of cluster \"%s\" answers %d to %s; allow \"get\" of that URL"
-              .formatted(attempt.call().target().name(), said.code(), path(input)));
+          Text.of("health.denied", attempt.call().target().name(), said.code(), path(input)));
     }
     boolean ok = said.code() == HttpURLConnection.HTTP_OK;
     String version =
@@ -105,7 +105,7 @@ public record ApiHealthHandler(KubernetesClients clients, LongSupplier nanos)
               TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - began)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RunbookException(RunbookError.CANCELLED, "interrupted while asking " + path);
+      throw new RunbookException(RunbookError.CANCELLED, Text.of("interrupted-while-asking", path));
     } catch (ExecutionException | TimeoutException e) {
       // No answer is what was asked about.
       return Optional.empty();

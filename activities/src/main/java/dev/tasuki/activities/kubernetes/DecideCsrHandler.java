@@ -76,9 +76,7 @@ public record DecideCsrHandler(KubernetesClients clients, InstantSource clock)
       case "deny" -> DENIED;
       case String other ->
           throw new RunbookException(
-              RunbookError.INPUT_INVALID,
-              "kubernetes.csr-decide knows no decision \"%s\"; write approve or deny"
-                  .formatted(other));
+              RunbookError.INPUT_INVALID, Text.of("csr.bad-decision", other));
     };
   }
 
@@ -91,8 +89,12 @@ public record DecideCsrHandler(KubernetesClients clients, InstantSource clock)
     if (!found.equals(expected)) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "CertificateSigningRequest \"%s\" has the %s \"%s\", not \"%s\"; nothing was decided"
-              .formatted(input.request(), what, AnswerLimits.text(found), expected));
+          Text.of(
+              "certificatesigningrequest-not-nothing",
+              input.request(),
+              what,
+              AnswerLimits.text(found),
+              expected));
     }
   }
 
@@ -107,8 +109,7 @@ public record DecideCsrHandler(KubernetesClients clients, InstantSource clock)
             flaw -> {
               throw new RunbookException(
                   RunbookError.TARGET_INVALID,
-                  "CertificateSigningRequest \"%s\" is not to be approved: %s; nothing was decided"
-                      .formatted(input.request(), flaw));
+                  Text.of("certificatesigningrequest-not-be", input.request(), flaw));
             });
   }
 
@@ -124,9 +125,11 @@ public record DecideCsrHandler(KubernetesClients clients, InstantSource clock)
       if (type.equals(APPROVED) || type.equals(DENIED)) {
         throw new RunbookException(
             RunbookError.TARGET_CONFLICT,
-            "CertificateSigningRequest \"%s\" is %s already (%s), which nobody can change"
-                .formatted(
-                    input.request(), type, AnswerLimits.text(Tree.text(condition, "message"))));
+            Text.of(
+                "certificatesigningrequest-already-which",
+                input.request(),
+                type,
+                AnswerLimits.text(Tree.text(condition, "message"))));
       }
     }
     return Optional.empty();

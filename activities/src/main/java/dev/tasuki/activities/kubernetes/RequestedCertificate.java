@@ -87,19 +87,18 @@ final class RequestedCertificate {
    *
    * @param expected names, all of which are allowed; empty for any
    */
-  Optional<String> flaw(List<String> expected) {
+  Optional<Text> flaw(List<String> expected) {
     return switch (request) {
-      case Illegible asked -> Optional.of("what it asks for " + illegible(asked));
+      case Illegible asked -> Optional.of(Text.of("csr.illegible", illegible(asked)));
       case Legible asked -> {
         if (asked.authority()) {
-          yield Optional.of("it asks to be a CA (basicConstraints), which could sign others");
+          yield Optional.of(Text.of("csr.could-sign"));
         }
         if (asked.organizations().stream().anyMatch(RequestedCertificate::isMasters)) {
-          yield Optional.of(
-              "its organization \"%s\" may do everything in the cluster".formatted(MASTERS));
+          yield Optional.of(Text.of("csr.masters", MASTERS));
         }
         if (!asked.proven()) {
-          yield Optional.of("its signature does not verify with its key: whose it is, is unproven");
+          yield Optional.of(Text.of("csr.bad-signature"));
         }
         yield expected.isEmpty() ? Optional.empty() : unexpected(asked, expected);
       }
@@ -110,7 +109,7 @@ final class RequestedCertificate {
     return organization.strip().equalsIgnoreCase(MASTERS);
   }
 
-  private static Optional<String> unexpected(Legible asked, List<String> expected) {
+  private static Optional<Text> unexpected(Legible asked, List<String> expected) {
     return asked.commonNames().stream()
         .filter(name -> !expected.contains(name))
         .map(name -> "CN " + AnswerLimits.quoted(name))
@@ -121,7 +120,7 @@ final class RequestedCertificate {
                     .filter(name -> expected.stream().noneMatch(name::isWritten))
                     .map(RequestedCertificate::shown)
                     .findFirst())
-        .map("it asks for the name %s, which \"names\" does not have"::formatted);
+        .map(name -> Text.of("csr.other-name", name));
   }
 
   private static BoundedTexts subject(Legible asked) {

@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.kubernetes.Top.Output;
 import dev.tasuki.catalogue.kubernetes.Top.Use;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.Node;
@@ -42,9 +43,7 @@ public record TopHandler(KubernetesClients clients) implements ReadingHandler<In
           case "nodes" -> nodes(client, input, attempt);
           case "pods" -> pods(client, input, attempt);
           case String other ->
-              throw new RunbookException(
-                  RunbookError.INPUT_INVALID,
-                  "kubernetes.top knows no \"%s\"; write nodes or pods".formatted(other));
+              throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("top.unknown", other));
         };
     Comparator<Use> hunger =
         input.byMemory()
@@ -124,8 +123,7 @@ public record TopHandler(KubernetesClients clients) implements ReadingHandler<In
       }
       throw new RunbookException(
           RunbookError.TARGET_NOT_FOUND,
-          "cluster \"%s\" serves no metrics API (metrics.k8s.io/v1beta1); it needs a metrics server"
-              .formatted(attempt.call().target().name()),
+          Text.of("top.no-metrics", attempt.call().target().name()),
           e);
     }
   }

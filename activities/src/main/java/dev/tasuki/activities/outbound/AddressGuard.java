@@ -2,6 +2,7 @@ package dev.tasuki.activities.outbound;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.Inet6Address;
@@ -80,14 +81,12 @@ public final class AddressGuard {
     if (!address.isLoopbackAddress() && forbidden(address)) {
       throw new RunbookException(
           RunbookError.ADDRESS_REFUSED,
-          "\"%s\" leads to %s, a link-local, metadata or reserved address; nothing was sent; use another address"
-              .formatted(host, address.getHostAddress()));
+          Text.of("address.reserved", host, address.getHostAddress()));
     }
     if (address.isLoopbackAddress() && !allowLoopback) {
       throw new RunbookException(
           RunbookError.ADDRESS_REFUSED,
-          "\"%s\" leads to %s, the worker's own machine; nothing was sent; if that is meant, set outbound.allow-loopback in tasuki.yml"
-              .formatted(host, address.getHostAddress()));
+          Text.of("address.loopback", host, address.getHostAddress()));
     }
   }
 

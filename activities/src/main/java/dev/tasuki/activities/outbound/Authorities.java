@@ -2,6 +2,7 @@ package dev.tasuki.activities.outbound;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -40,10 +41,7 @@ public final class Authorities {
       return store;
     } catch (IOException | GeneralSecurityException e) {
       throw new RunbookException(
-          RunbookError.CONFIGURATION_INVALID,
-          "the certificate-authority \"%s\" cannot be read; name a file of PEM certificates"
-              .formatted(file),
-          e);
+          RunbookError.CONFIGURATION_INVALID, Text.of("tls.bad-authority", file), e);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.tasuki.activities.dispatch.NetworkFailures;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.systems.NamedSystem;
+import dev.tasuki.values.message.Text;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -34,9 +35,7 @@ public record AwsSystem(NamedSystem system, AwsCalls aws, String service) {
     } catch (RuntimeException e) {
       TargetFailure how =
           new AwsFailures().read(e).or(() -> new NetworkFailures().read(e)).orElseThrow(() -> e);
-      String message =
-          "a request to the system \"%s\" failed; check its account and region in tasuki.yml. The cause: %s"
-              .formatted(system.name(), how.message());
+      Text message = Text.of("http.aws-failed", system.name(), how.text());
       throw new SystemFailure(
           switch (how) {
             case TargetFailure.Refused refused ->

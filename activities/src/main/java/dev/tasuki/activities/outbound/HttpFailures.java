@@ -2,6 +2,7 @@ package dev.tasuki.activities.outbound;
 
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -24,19 +25,15 @@ final class HttpFailures {
     if (!(thrown instanceof OutboundHttp.NotSentException)) {
       return unanswered(
           thrown instanceof InterruptedIOException
-              ? "the system \"%s\" did not answer in time; see whether it is overloaded"
-                  .formatted(system)
-              : "the system \"%s\" gave no whole HTTP answer; check it and any proxy before it"
-                  .formatted(system));
+              ? Text.of("http.late", system)
+              : Text.of("http.cut", system));
     }
     Throwable cause = Objects.requireNonNull(thrown.getCause());
     return new SystemFailure(
         new TargetFailure.Unsent(
             cause instanceof SSLException
-                ? "no trusted TLS connection to the system \"%s\" could be made; check its url and certificate-authority in tasuki.yml"
-                    .formatted(system)
-                : "the system \"%s\" cannot be reached (%s); check that it runs, and its url in tasuki.yml"
-                    .formatted(system, CauseText.of(cause))));
+                ? Text.of("http.tls", system)
+                : Text.of("http.away", system, CauseText.of(cause))));
   }
 
   /** Of an answer other than 2xx, whose body is without secrets. */
@@ -47,55 +44,36 @@ final class HttpFailures {
     if (status == 429 || (status == 403 && (wait.isPresent() || body.contains("rate limit")))) {
       return new SystemFailure(
           new TargetFailure.Refused(
-              RunbookError.TARGET_THROTTLED,
-              "the system \"%s\" asks to slow down; try again later. It said: %s"
-                  .formatted(system, said),
-              wait));
+              RunbookError.TARGET_THROTTLED, Text.of("http.throttled", system, said), wait));
     }
     if (status >= 500 || status < 400) {
       // A redirect may follow a change that was made.
       return unanswered(
           status >= 500
-              ? "the system \"%s\" is failing; check its status. It said: %s"
-                  .formatted(system, said)
-              : "the system \"%s\" redirects the request (%d); write its final address and names in tasuki.yml"
-                  .formatted(system, status));
+              ? Text.of("http.trouble", system, said)
+              : Text.of("http.redirect", system, status));
     }
     return switch (status) {
-      case 401, 403 ->
-          refused(
-              RunbookError.TARGET_DENIED,
-              "the system \"%s\" denies the request; check its credential in tasuki.yml and the rights of that. It said: %s"
-                  .formatted(system, said));
+      case 401, 403 -> refused(RunbookError.TARGET_DENIED, Text.of("http.denied", system, said));
       case 404, 410 ->
-          refused(
-              RunbookError.TARGET_NOT_FOUND,
-              "the system \"%s\" does not find it; check the step's inputs, the url and what the credential may see. It said: %s"
-                  .formatted(system, said));
-      case 408 ->
-          refused(
-              RunbookError.TARGET_TRANSIENT,
-              "the system \"%s\" is failing; check its status. It said: %s"
-                  .formatted(system, said));
+          refused(RunbookError.TARGET_NOT_FOUND, Text.of("http.missing", system, said));
+      case 408 -> refused(RunbookError.TARGET_TRANSIENT, Text.of("http.trouble", system, said));
       default ->
           refused(
               status == 409 ? RunbookError.TARGET_CONFLICT : RunbookError.TARGET_INVALID,
-              "the system \"%s\" refuses the request; check the step's inputs. It said: %s"
-                  .formatted(system, said));
+              Text.of("http.invalid", system, said));
     };
   }
 
   static SystemFailure unexpected(String system, String where) {
-    return unanswered(
-        "the answer of the system \"%s\" is not what its API describes (%s); check its kind and url in tasuki.yml"
-            .formatted(system, where));
+    return unanswered(Text.of("http.unexpected", system, where));
   }
 
-  static SystemFailure unanswered(String message) {
+  static SystemFailure unanswered(Text message) {
     return new SystemFailure(new TargetFailure.Unanswered(message));
   }
 
-  static SystemFailure refused(RunbookError code, String message) {
+  static SystemFailure refused(RunbookError code, Text message) {
     return new SystemFailure(new TargetFailure.Refused(code, message, Optional.empty()));
   }
 

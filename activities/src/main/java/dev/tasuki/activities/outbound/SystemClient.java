@@ -6,6 +6,7 @@ import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -91,9 +92,7 @@ public final class SystemClient {
           written.contains("{}") ? written.replace("{}", values[next++].toString()) : written;
       if (segment.matches("[.\\s]*")) {
         throw new RunbookException(
-            RunbookError.TARGET_INVALID,
-            "\"%s\" names nothing in the system \"%s\"; check the step's inputs"
-                .formatted(segment, name()));
+            RunbookError.TARGET_INVALID, Text.of("http.segment", segment, name()));
       }
       url.addPathSegment(segment);
     }
@@ -106,9 +105,7 @@ public final class SystemClient {
         .orElseThrow(
             () ->
                 new RunbookException(
-                    RunbookError.CONFIGURATION_INVALID,
-                    "\"%s\" of the system \"%s\" is no usable address; correct it in tasuki.yml"
-                        .formatted(key, name())));
+                    RunbookError.CONFIGURATION_INVALID, Text.of("address.unusable", key, name())));
   }
 
   private String authorization() {
@@ -124,16 +121,11 @@ public final class SystemClient {
     try {
       if (!turns.tryAcquire(1, TimeUnit.SECONDS)) {
         throw HttpFailures.refused(
-            RunbookError.TARGET_THROTTLED,
-            "%d requests already wait for the system \"%s\"; see whether it is overloaded"
-                .formatted(AT_ONCE, name()));
+            RunbookError.TARGET_THROTTLED, Text.of("http.busy", AT_ONCE, name()));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RunbookException(
-          RunbookError.TARGET_TRANSIENT,
-          "the worker is stopping; the attempt was left half-way",
-          e);
+      throw new RunbookException(RunbookError.TARGET_TRANSIENT, Text.of("attempt.stopping"), e);
     }
     try {
       return work.get();

@@ -4,6 +4,7 @@ import dev.tasuki.activities.dispatch.FailureReader;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -37,11 +38,13 @@ public final class SystemFailure extends RuntimeException {
     try {
       return rest.get();
     } catch (RuntimeException e) {
-      throw new SystemFailure(
-          new TargetFailure.Unanswered(
-              e instanceof SystemFailure || e instanceof RunbookException
-                  ? String.valueOf(e.getMessage())
-                  : CauseText.of(e)));
+      Text why =
+          switch (e) {
+            case SystemFailure failed -> failed.how.text();
+            case RunbookException known -> known.text();
+            default -> Text.unkeyed(CauseText.of(e));
+          };
+      throw HttpFailures.unanswered(why);
     }
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -140,9 +141,7 @@ public final class SystemRequest {
     // OkHttp's own complaint would quote the value.
     if (!all.values().stream().allMatch(value -> value.matches("[ -~]*"))) {
       throw new RunbookException(
-          RunbookError.SECRET_UNRESOLVED,
-          "a credential of the system \"%s\" has a line break or a character outside ASCII; correct it"
-              .formatted(client.name()));
+          RunbookError.SECRET_UNRESOLVED, Text.of("http.credential", client.name()));
     }
     return new Request.Builder()
         .url(to)
@@ -157,9 +156,7 @@ public final class SystemRequest {
     } catch (IOException e) {
       throw HttpFailures.of(client.name(), e);
     } catch (RunbookException e) {
-      throw HttpFailures.refused(
-          e.error(),
-          "the system \"%s\" was not asked: %s".formatted(client.name(), e.getMessage()));
+      throw HttpFailures.refused(e.error(), Text.of("http.unasked", client.name(), e.text()));
     }
   }
 
@@ -181,9 +178,7 @@ public final class SystemRequest {
     }
     if (received.cut() && !change) {
       throw HttpFailures.refused(
-          RunbookError.TARGET_INVALID,
-          "the answer of the system \"%s\" is larger than %d MiB; ask for less"
-              .formatted(client.name(), MOST_MEBIBYTES));
+          RunbookError.TARGET_INVALID, Text.of("http.large", client.name(), MOST_MEBIBYTES));
     }
     return new SystemAnswer(
         client.name(),

@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.probe.DnsLookup.Output;
 import dev.tasuki.configuration.systems.ProbeSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -68,9 +69,7 @@ public record DnsLookupHandler(ProbeSettings settings) implements ReadingHandler
     List<InetSocketAddress> named = settings.resolvers().get(name.isEmpty() ? "default" : name);
     if (named == null && !name.isEmpty()) {
       throw new RunbookException(
-          RunbookError.TARGET_UNCONFIGURED,
-          "this worker has no resolver \"%s\"; add it under probes.resolvers in tasuki.yml"
-              .formatted(name));
+          RunbookError.TARGET_UNCONFIGURED, Text.of("dns.no-resolver", name));
     }
     return named == null ? ResolverConfig.getCurrentConfig().servers() : named;
   }
@@ -82,10 +81,7 @@ public record DnsLookupHandler(ProbeSettings settings) implements ReadingHandler
           : Name.fromString(input.name(), Name.root);
     } catch (TextParseException e) {
       throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "\"%s\" is no DNS name; each part between dots has 1 to 63 characters"
-              .formatted(input.name()),
-          e);
+          RunbookError.INPUT_INVALID, Text.of("dns.bad-name", input.name()), e);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.probe.HttpProbe.Input;
 import dev.tasuki.catalogue.probe.HttpProbe.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -26,9 +27,7 @@ public record HttpProbeHandler(ProbeHosts hosts, ProbeSecrets secrets)
   public Output read(Input input, Attempt attempt) {
     HttpUrl url = HttpUrl.parse(input.url());
     if (url == null || !url.username().isEmpty() || !url.password().isEmpty()) {
-      throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "\"url\" is no address, or has a user in it; write one such as https://shop.example.com/healthz");
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("probe.bad-url"));
     }
     ProbeHosts.Probed host = hosts.allowed(url.host(), url.port());
     Request.Builder request = new Request.Builder().url(url).method(input.method().name(), null);
@@ -56,9 +55,7 @@ public record HttpProbeHandler(ProbeHosts hosts, ProbeSecrets secrets)
     String token = secrets.find(reference, host.entry(), attempt);
     if (!token.matches("[!-~]+")) {
       throw new RunbookException(
-          RunbookError.SECRET_UNRESOLVED,
-          "the secret \"%s\" is no token; expected one line of ASCII without spaces"
-              .formatted(reference));
+          RunbookError.SECRET_UNRESOLVED, Text.of("probe.bad-token", reference));
     }
     return token;
   }

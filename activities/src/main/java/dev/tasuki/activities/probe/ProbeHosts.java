@@ -6,6 +6,7 @@ import dev.tasuki.configuration.systems.ProbeSettings;
 import dev.tasuki.configuration.systems.ProbeSettings.AllowedHosts;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -27,8 +28,6 @@ public record ProbeHosts(ProbeSettings settings, AddressGuard guard) {
         .orElseThrow(
             () ->
                 new RunbookException(
-                    RunbookError.ADDRESS_REFUSED,
-                    "\"%s\" may not be probed; if it is meant, add it under probes.allow in tasuki.yml"
-                        .formatted(host + ":" + port)));
+                    RunbookError.ADDRESS_REFUSED, Text.of("probe.not-allowed", host + ":" + port)));
   }
 }

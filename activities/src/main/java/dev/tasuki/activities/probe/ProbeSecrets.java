@@ -7,6 +7,7 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.ProbeSettings.AllowedHosts;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 
 /**
  * Finds the secret that a step names. It must be listed for the host: else a runbook could have any
@@ -17,8 +18,7 @@ public record ProbeSecrets(Secrets secrets, AwsCalls aws) {
     if (!allowed.secrets().contains(reference)) {
       throw new RunbookException(
           RunbookError.SECRET_UNRESOLVED,
-          "the step's secret may not be sent to %s; list its reference under secrets of that entry of probes.allow in tasuki.yml"
-              .formatted(String.join(", ", allowed.hosts())));
+          Text.of("probe.secret-unlisted", String.join(", ", allowed.hosts())));
     }
     return new ReferencedSecrets(secrets, aws).find(reference, allowed.account(), attempt);
   }

@@ -2,6 +2,7 @@ package dev.tasuki.activities.probe;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -63,9 +64,6 @@ final class ReadingStatement {
   }
 
   private static RunbookException refused(String part) {
-    return new RunbookException(
-        RunbookError.INPUT_INVALID,
-        "the query was not sent because of \"%s\"; write one statement that only reads, such as select 1"
-            .formatted(part));
+    return new RunbookException(RunbookError.INPUT_INVALID, Text.of("sql.not-a-read", part));
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.probe.SqlProbe.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -45,9 +46,7 @@ public record SqlProbeHandler(ProbeHosts hosts, ProbeSecrets secrets)
     ProbeHosts.Probed host = hosts.allowed(input.host(), input.port());
     if (input.write() && host.entry().probeTable().isEmpty()) {
       throw new RunbookException(
-          RunbookError.TARGET_UNCONFIGURED,
-          "there is no table to try a write on \"%s\"; name a probe-table in its entry of probes.allow in tasuki.yml"
-              .formatted(input.host()));
+          RunbookError.TARGET_UNCONFIGURED, Text.of("sql.no-table", input.host()));
     }
     // A file that cannot be read is a mistake here, and says nothing of the database.
     host.entry().certificateAuthority().ifPresent(Authorities::read);
@@ -143,9 +142,7 @@ public record SqlProbeHandler(ProbeHosts hosts, ProbeSecrets secrets)
         secret.stripLeading().startsWith("{") ? fields(secret) : List.of(secret.split(":", 2));
     if (parts.size() != 2 || parts.contains("")) {
       throw new RunbookException(
-          RunbookError.SECRET_UNRESOLVED,
-          "the secret \"%s\" is no login; expected USER:PASSWORD, or JSON with username and password"
-              .formatted(reference));
+          RunbookError.SECRET_UNRESOLVED, Text.of("sql.bad-login", reference));
     }
     Properties login = new Properties();
     login.setProperty("user", parts.getFirst());

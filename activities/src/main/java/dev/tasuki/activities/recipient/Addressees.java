@@ -6,6 +6,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -52,8 +53,6 @@ public record Addressees(People people, Locale language, InstantSource clock) {
 
   private static RunbookException unknown(String name) {
     return new RunbookException(
-        RunbookError.TARGET_UNCONFIGURED,
-        "\"%s\" is no person or group of this worker; add it under people in tasuki.yml"
-            .formatted(ShortText.of(name, 100)));
+        RunbookError.TARGET_UNCONFIGURED, Text.of("recipient.unknown", ShortText.of(name, 100)));
   }
 }

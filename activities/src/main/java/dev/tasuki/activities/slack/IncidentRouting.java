@@ -7,6 +7,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.incident.IncidentAccess;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -68,8 +69,7 @@ public record IncidentRouting(Optional<IncidentAccess> incidents) {
 
   private static String privateChannel(IncidentView view) {
     if (view.channel().isEmpty()) {
-      throw new RunbookException(
-          RunbookError.TARGET_TRANSIENT, "the incident has no channel in Slack");
+      throw new RunbookException(RunbookError.TARGET_TRANSIENT, Text.of("notice.no-channel"));
     }
     return view.channel();
   }

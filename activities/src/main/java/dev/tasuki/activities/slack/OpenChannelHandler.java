@@ -84,9 +84,7 @@ public final class OpenChannelHandler implements PreparingHandler<Input, Output>
         .orElseThrow(
             () ->
                 new RunbookException(
-                    RunbookError.TARGET_DENIED,
-                    "Slack has a channel \"%s\" that is archived or that the app is not in; invite the app to it, or take another name"
-                        .formatted(input.name())));
+                    RunbookError.TARGET_DENIED, Text.of("channel.archived", input.name())));
   }
 
   /**
@@ -98,8 +96,7 @@ public final class OpenChannelHandler implements PreparingHandler<Input, Output>
     if (found.isPresent() && found.get().isPrivate() != input.restricted()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "Slack has a channel \"%s\" that does not fit \"restricted: %s\"; take another name"
-              .formatted(input.name(), input.restricted()));
+          Text.of("channel.other-kind", input.name(), input.restricted()));
     }
     return found;
   }

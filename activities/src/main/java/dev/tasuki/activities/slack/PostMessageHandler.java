@@ -75,7 +75,7 @@ public final class PostMessageHandler implements PreparingHandler<Input, Output>
       }
     }
     return new ProbeAnswer.DidNotHappen(
-        "channel " + places.getFirst().channel() + " has no message with this step's token");
+        Text.of("slack.no-message", places.getFirst().channel()).english());
   }
 
   private static SortedMap<String, Object> facts(SlackApi.Place place) {
@@ -91,9 +91,7 @@ public final class PostMessageHandler implements PreparingHandler<Input, Output>
                 attempt.call().run(), attempt.proven().occasion(), List.of(channel))
             : List.of(named);
     if (channels.isEmpty()) {
-      throw new RunbookException(
-          RunbookError.TARGET_UNCONFIGURED,
-          "the run is restricted and has no private channel; name a channel in the step");
+      throw new RunbookException(RunbookError.TARGET_UNCONFIGURED, Text.of("incident.post"));
     }
     return channels.stream().map(IncidentChannel::top).toList();
   }

@@ -14,6 +14,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,9 +31,7 @@ public record SendNotificationHandler(PostMessageHandler posting, Addressees peo
     List<Member> members = people.of(input.to(), attempt.call().target());
     if (members.isEmpty() || members.size() > MOST_PEOPLE) {
       throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "\"to\" names %d recipients, expected 1 to %d; name other groups, or use slack.post"
-              .formatted(members.size(), MOST_PEOPLE));
+          RunbookError.INPUT_INVALID, Text.of("notify.too-many", members.size(), MOST_PEOPLE));
     }
     Map<String, List<String>> readers = new LinkedHashMap<>();
     for (Member member : members) {

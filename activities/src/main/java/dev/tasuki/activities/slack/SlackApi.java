@@ -19,6 +19,7 @@ import com.slack.api.util.http.SlackHttpClient;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.slack.blockkit.SlackMessage;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -142,13 +143,7 @@ public final class SlackApi implements AutoCloseable {
     }
     throw new RunbookException(
         RunbookError.OUTCOME_UNKNOWN,
-        "Channel \""
-            + place.channel()
-            + "\" has more than "
-            + PAGE * MOST_PAGES
-            + " messages since "
-            + since
-            + "; whether ours is among them is not known. Look for it there.");
+        Text.of("channel.too-long", place.channel(), PAGE * MOST_PAGES, since));
   }
 
   /** One reply of a thread, as Slack has it now. */

@@ -5,6 +5,7 @@ import com.slack.api.methods.SlackApiTextResponse;
 import dev.tasuki.activities.dispatch.FailureReader;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -26,10 +27,10 @@ public final class SlackFailures implements FailureReader {
   /** Slack answered {@code ok: false}. */
   static SlackFailure refused(String method, SlackApiTextResponse answer) {
     String word = String.valueOf(answer.getError());
-    String needed =
-        Optional.ofNullable(answer.getNeeded()).map(n -> "; it needs the scope " + n).orElse("");
-    String message =
-        "Slack refused " + method + " with \"" + word + "\"" + needed + ". " + helpFor(word);
+    Text message =
+        answer.getNeeded() == null
+            ? Text.of("slack.refused-with", method, word, helpFor(word))
+            : Text.of("slack.needs-scope", method, word, answer.getNeeded(), helpFor(word));
     return new SlackFailure(
         maybeDone(word)
             ? new TargetFailure.Unanswered(message)
@@ -43,10 +44,10 @@ public final class SlackFailures implements FailureReader {
     if (status == TOO_MANY_REQUESTS) {
       return throttled(method, e);
     }
-    String message = "Slack answered " + method + " with status " + status;
+    Text message = Text.of("slack.status", method, status);
     return new SlackFailure(
         status >= SERVER_ERRORS
-            ? new TargetFailure.Unanswered(message + "; it may have had its effect")
+            ? new TargetFailure.Unanswered(Text.join("; ", message, Text.of("may-have-had")))
             : new TargetFailure.Refused(RunbookError.TARGET_INVALID, message, Optional.empty()),
         e);
   }
@@ -59,10 +60,8 @@ public final class SlackFailures implements FailureReader {
             || e instanceof NoRouteToHostException;
     return new SlackFailure(
         unsent
-            ? new TargetFailure.Unsent(
-                "Slack could not be reached for " + method + "; check slack.api in tasuki.yml")
-            : new TargetFailure.Unanswered(
-                "Slack gave no answer to " + method + "; it may have had its effect"),
+            ? new TargetFailure.Unsent(Text.of("slack.unreachable", method))
+            : new TargetFailure.Unanswered(Text.of("slack.unanswered", method)),
         e);
   }
 
@@ -72,7 +71,7 @@ public final class SlackFailures implements FailureReader {
             .filter(text -> text.matches("[0-9]{1,5}"))
             .map(text -> Duration.ofSeconds(Long.parseLong(text)))
             .orElse(DEFAULT_DELAY);
-    String message = "Slack asks to wait " + delay.toSeconds() + " s before " + method;
+    Text message = Text.of("slack.throttled", delay.toSeconds(), method);
     return new SlackFailure(
         new TargetFailure.Refused(RunbookError.TARGET_THROTTLED, message, Optional.of(delay)), e);
   }
@@ -107,14 +106,14 @@ public final class SlackFailures implements FailureReader {
     };
   }
 
-  private static String helpFor(String word) {
+  private static Text helpFor(String word) {
     return switch (word) {
-      case "channel_not_found" -> "Check the channel id in slack.channel of tasuki.yml.";
-      case "not_in_channel" -> "Invite the app to the channel.";
+      case "channel_not_found" -> Text.of("slack.check-channel");
+      case "not_in_channel" -> Text.of("slack.invite-app");
       case "invalid_auth", "not_authed", "account_inactive", "token_revoked", "token_expired" ->
-          "Check the bot token that slack.bot-token of tasuki.yml refers to.";
-      case "missing_scope" -> "Add the scope to the app and install it again.";
-      default -> "Slack's documentation of the method explains this word.";
+          Text.of("slack.check-token");
+      case "missing_scope" -> Text.of("slack.add-scope");
+      default -> Text.of("slack.see-docs");
     };
   }
 }

@@ -21,6 +21,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -89,7 +90,7 @@ final class ApprovalCheck {
       ActionCall call, String action, Risk risk, StartRecord start, ChangedBy changed) {
     if (call.approval().isEmpty()) {
       if (risk.atLeast(Risk.DISRUPTIVE)) {
-        throw unproven(call, "it is " + risk.word() + ", and no approval comes with it");
+        throw unproven(call, Text.of("approval.missing", risk.word()));
       }
       return List.of();
     }
@@ -115,8 +116,7 @@ final class ApprovalCheck {
       }
       throw new RunbookException(
           RunbookError.APPROVAL_STALE,
-          "the incident is %s now, and at that severity the approval of %s is not enough"
-              .formatted(now.get(), String.join(", ", names)),
+          Text.of("approval.severity", now.get(), String.join(", ", names)),
           e);
     }
   }
@@ -160,8 +160,7 @@ final class ApprovalCheck {
           RunbookError.APPROVAL_STALE,
           voided.isEmpty()
               ? notEnough(request, current)
-              : "the approval of %s no longer counts, since tasuki.yml no longer lets them give it"
-                  .formatted(String.join(", ", voided)));
+              : Text.of("approval.voided", String.join(", ", voided)));
     }
     checkAge(call, decisions);
     return names(current);
@@ -172,12 +171,12 @@ final class ApprovalCheck {
     ApprovalRequest question = proof.question();
     if (!question.definition().equals(start.definitionDigest())
         || !question.firstRunId().equals(call.run().firstRunId())) {
-      throw unproven(call, "the approval is one of another run");
+      throw unproven(call, Text.of("approval.other-run"));
     }
     if (proof.aside()) {
       checkAside(call, action, proof);
     } else if (!covers(proof, step(call, action, proof))) {
-      throw unproven(call, "what was approved at \"" + question.gate() + "\" is something else");
+      throw unproven(call, Text.of("approval.other-change", question.gate()));
     }
   }
 
@@ -201,11 +200,7 @@ final class ApprovalCheck {
                         new TreeMap<>()))
             .anyMatch(step -> covers(proof, step));
     if (!shown) {
-      throw unproven(
-          call,
-          "what was approved at \""
-              + proof.question().gate()
-              + "\" is to be taken back, or ended, by something else");
+      throw unproven(call, Text.of("approval.other-undo", proof.question().gate()));
     }
   }
 
@@ -233,10 +228,10 @@ final class ApprovalCheck {
           || !decision.firstRunId().equals(call.run().firstRunId())
           || !decision.gate().equals(proof.question().gate())
           || !decision.digest().equals(digest)) {
-        throw unproven(call, decision.person().name() + " decided on another approval request");
+        throw unproven(call, Text.of("approval.other-request", decision.person().name()));
       }
       if (decision.verdict() != Verdict.APPROVE) {
-        throw unproven(call, decision.person().name() + " did not approve");
+        throw unproven(call, Text.of("approval.not-given", decision.person().name()));
       }
       decisions.add(decision);
     }
@@ -246,7 +241,7 @@ final class ApprovalCheck {
   private void checkAge(ActionCall call, List<DecisionRecord> decisions) {
     Instant oldest = clock.instant().minus(OLDEST);
     if (decisions.stream().map(DecisionRecord::at).noneMatch(oldest::isBefore)) {
-      throw unproven(call, "it was approved more than a day ago; retry asks anew");
+      throw unproven(call, Text.of("approval.too-old"));
     }
   }
 
@@ -276,10 +271,10 @@ final class ApprovalCheck {
     boolean requester = name.equals(start.requester().name());
     boolean changer = changed.people().contains(name);
     if (requester && !alone) {
-      throw unproven(call, name + " asked for the run and cannot approve it");
+      throw unproven(call, Text.of("approval.own-run", name));
     }
     if (changer && !alone) {
-      throw unproven(call, name + " changed an input of the step and cannot approve it");
+      throw unproven(call, Text.of("approval.own-input", name));
     }
     return new Approval(decision.person(), decision.at(), alone, !requester && !changer);
   }
@@ -324,12 +319,12 @@ final class ApprovalCheck {
         || (approval.independent() && Quorum.mayDecide(needed.escalated(), approval.person()));
   }
 
-  private static String notEnough(GateRequest request, List<Approval> approvals) {
-    return "by this worker's policy %s is not enough for what is %s in %s"
-        .formatted(
-            approvals.isEmpty() ? "nobody" : String.join(", ", names(approvals)),
-            request.risk().word(),
-            request.target().environment());
+  private static Text notEnough(GateRequest request, List<Approval> approvals) {
+    return Text.of(
+        "approval.not-enough",
+        approvals.isEmpty() ? "nobody" : String.join(", ", names(approvals)),
+        request.risk().word(),
+        request.target().environment());
   }
 
   private static boolean passesAlone(Approval approval, GatePolicy policy) {
@@ -362,8 +357,7 @@ final class ApprovalCheck {
                 () ->
                     new RunbookException(
                         RunbookError.TARGET_UNCONFIGURED,
-                        "no cluster or account \"%s\" is configured on this worker; nothing was done"
-                            .formatted(named.name())))
+                        Text.of("target.unconfigured", named.name())))
         : Target.none();
   }
 
@@ -371,8 +365,8 @@ final class ApprovalCheck {
     return approvals.stream().map(one -> one.person().name()).distinct().sorted().toList();
   }
 
-  private static RunbookException unproven(ActionCall call, String why) {
+  private static RunbookException unproven(ActionCall call, Text why) {
     return new RunbookException(
-        RunbookError.APPROVAL_UNPROVEN, "\"%s\" did not act: %s".formatted(call.step(), why));
+        RunbookError.APPROVAL_UNPROVEN, Text.of("approval.unproven", call.step(), why));
   }
 }

@@ -6,6 +6,7 @@ import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -40,8 +41,7 @@ record ChangedBy(List<CommandRecord> orders) {
           || !order.workflowId().equals(call.run().workflowId())
           || !order.firstRunId().equals(call.run().firstRunId())) {
         throw SignedStarts.unproven(
-            "%s ordered something else than other inputs for \"%s\" of this run"
-                .formatted(order.person().name(), call.step()));
+            Text.of("call.other-order", order.person().name(), call.step()));
       }
       orders.add(order);
     }

@@ -9,6 +9,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.values.message.Text;
 import java.util.Map;
 
 /**
@@ -53,9 +54,7 @@ final class DrillLimits {
         if (system.targets().isEmpty()
             || !system.targets().stream().allMatch(configuration.incidents()::forDrills)) {
           throw new RunbookException(
-              RunbookError.NOT_ALLOWED,
-              "a drill changes nothing in the system \"%s\", which also serves targets that are not marked for drills; give those that are marked a system of their own in tasuki.yml"
-                  .formatted(system.name()));
+              RunbookError.NOT_ALLOWED, Text.of("drill.shared-system", system.name()));
         }
       }
     }

@@ -11,6 +11,7 @@ import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.values.message.Text;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -89,9 +90,7 @@ public final class ReachableTargets implements Trust.TargetRule {
         () ->
             new RunbookException(
                 RunbookError.TARGET_UNCONFIGURED,
-                cluster
-                    ? "this worker's configuration has no cluster \"%s\"".formatted(name)
-                    : "this worker's configuration has no account \"%s\"".formatted(name)));
+                cluster ? Text.of("cluster.unknown", name) : Text.of("account.unknown", name)));
   }
 
   private void checkIntegration(String integration, String name, Function<Target, String> place) {
@@ -102,8 +101,7 @@ public final class ReachableTargets implements Trust.TargetRule {
         .noneMatch(target -> place.apply(target).equals(name))) {
       throw new RunbookException(
           RunbookError.TARGET_NOT_ALLOWED,
-          "integration \"%s\" may not name \"%s\"; add it to alerts.%s.targets in tasuki.yml, or fix the label"
-              .formatted(integration, name, integration));
+          Text.of("integration-may-not", integration, name, integration));
     }
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -99,7 +100,7 @@ final class SignedStarts {
     }
     ExecutionStart first = beginning(run.workflowId(), run.firstRunId());
     if (carried(first)) {
-      throw unproven("it began with something to remember");
+      throw unproven(Text.of("start.has-memory"));
     }
     same("start", origin(first).start(), origin(run).start());
     same("runbook", first.type(), run.type());
@@ -121,22 +122,19 @@ final class SignedStarts {
       return origin.start();
     }
     if (depth == DEEPEST) {
-      throw unproven("it is more than " + DEEPEST + " runs inside one another");
+      throw unproven(Text.of("start.too-deep", DEEPEST));
     }
     ExecutionStart.Parent by = run.parent().get();
     ExecutionStart parent = beginning(by.workflowId(), by.runId());
     ChildOrder order =
         histories
             .childOrder(by.workflowId(), by.runId(), run.workflowId())
-            .orElseThrow(
-                () ->
-                    unproven(
-                        "the history of its parent \"" + by.workflowId() + "\" did not start it"));
+            .orElseThrow(() -> unproven(Text.of("start.not-by-parent", by.workflowId())));
     same("child's type", order.type(), run.type());
     same("child's input", order.inputDigest(), run.inputDigest());
     Origin of = origin(parent);
     if (!of.runbook().runbooks().containsKey(run.type())) {
-      throw unproven("its parent's definition runs no \"" + run.type() + "\"");
+      throw unproven(Text.of("start.not-a-child", run.type()));
     }
     same("definition", of.runbook().child(run.type()).digest(), origin.start().definitionDigest());
     same("requester", of.start().requester(), origin.start().requester());
@@ -149,8 +147,7 @@ final class SignedStarts {
 
   /** What an execution began with, consistent in itself. */
   private Origin origin(ExecutionStart run) {
-    ExecutionStart.Input input =
-        run.input().orElseThrow(() -> unproven("its workflow did not begin with a start"));
+    ExecutionStart.Input input = run.input().orElseThrow(() -> unproven(Text.of("start.missing")));
     StartRecord start = input.start().body();
     same("run", start.workflowId(), run.workflowId());
     same("definition", start.definitionDigest(), input.digest());
@@ -165,27 +162,23 @@ final class SignedStarts {
             ? run.at()
             : beginning(run.workflowId(), run.firstRunId()).at();
     if (at.isBefore(start.at().minus(CLOCKS)) || at.isAfter(start.at().plus(LONGEST_START))) {
-      throw unproven(
-          "its start was signed at %s, and Temporal began it at %s: a start counts for %d minutes"
-              .formatted(start.at(), at, LONGEST_START.toMinutes()));
+      throw unproven(Text.of("start.expired", start.at(), at, LONGEST_START.toMinutes()));
     }
   }
 
   private ExecutionStart beginning(String workflowId, String runId) {
     return histories
         .beginning(workflowId, runId)
-        .orElseThrow(
-            () -> unproven("Temporal has no execution %s of \"%s\"".formatted(runId, workflowId)));
+        .orElseThrow(() -> unproven(Text.of("start.no-execution", runId, workflowId)));
   }
 
   private static void same(String what, Object expected, Object found) {
     if (!expected.equals(found) && !Json.write(expected).equals(Json.write(found))) {
-      throw unproven("the " + what + " is another than that of the run that was started");
+      throw unproven(Text.of("start.differs", Text.unkeyed(what)));
     }
   }
 
-  static RunbookException unproven(String why) {
-    return new RunbookException(
-        RunbookError.RUN_UNPROVEN, "nothing was done for a call that is not proven: " + why);
+  static RunbookException unproven(Text why) {
+    return new RunbookException(RunbookError.RUN_UNPROVEN, Text.of("call.unproven", why));
   }
 }

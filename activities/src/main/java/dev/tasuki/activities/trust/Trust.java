@@ -15,6 +15,7 @@ import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.trust.Proven;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -94,9 +95,7 @@ public final class Trust implements Credentials {
     SignedStarts.Origin origin = lineage.of(call, caller);
     if (call.mode() != Mode.EXECUTE) {
       throw new RunbookException(
-          RunbookError.NOT_ALLOWED,
-          "%s did not act: a run in mode %s changes nothing"
-              .formatted(facts.action(), call.mode().word()));
+          RunbookError.NOT_ALLOWED, Text.of("call.read-only", facts.action(), call.mode().word()));
     }
     reachable.checkSystem(lineage.signed(caller), facts.action(), call.target(), call.input());
     ChangedBy changed = ChangedBy.of(call, verifier);

@@ -8,6 +8,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,8 +46,7 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
             : List.of();
     if (written.isEmpty() && origins.isEmpty()) {
       throw SignedStarts.unproven(
-          "the definition of \"%s\" calls no %s at \"%s\""
-              .formatted(runbook.definition().id(), action, call.step()));
+          Text.of("definition-calls-no", runbook.definition().id(), action, call.step()));
     }
     // A name may stand in several blocks; one of its places has to fit.
     List<Optional<String>> strangers =
@@ -58,8 +58,7 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
     int fits = strangers.indexOf(Optional.<String>empty());
     if (fits < 0) {
       throw SignedStarts.unproven(
-          "the input \"%s\" of \"%s\" is neither as it is written nor as somebody ordered it"
-              .formatted(strangers.getFirst().orElseThrow(), call.step()));
+          Text.of("call.other-input", strangers.getFirst().orElseThrow(), call.step()));
     }
     return written.isEmpty()
         ? new WrittenStep(Optional.empty(), true)

@@ -16,6 +16,7 @@ import dev.tasuki.protocol.journal.RunEntries;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,9 +59,7 @@ public record EvidenceBundle(SortedMap<String, byte[]> parts) {
                 .toList();
     if (rows.isEmpty()) {
       throw new RunbookException(
-          RunbookError.RUN_UNKNOWN,
-          "the journal has no run \"%s\": write the whole id, as tasuki audit shows it"
-              .formatted(JournalEntry.line(run)));
+          RunbookError.RUN_UNKNOWN, Text.of("journal.run", JournalEntry.line(run)));
     }
     String tag = SignedHead.tagOf(run);
     StringBuilder heads = new StringBuilder();
@@ -136,17 +135,14 @@ public record EvidenceBundle(SortedMap<String, byte[]> parts) {
         byte[] bytes = zip.getInputStream(entry).readNBytes(room);
         room -= bytes.length;
         if (room == 0) {
-          throw new RunbookException(
-              RunbookError.JOURNAL_DAMAGED,
-              "the bundle unpacks to more than a fifth of this command's memory");
+          throw new RunbookException(RunbookError.JOURNAL_DAMAGED, Text.of("bundle.too-large"));
         }
         if (parts.put(entry.getName(), bytes) != null) {
           throw new RunbookException(RunbookError.JOURNAL_DAMAGED, foreign(entry.getName()));
         }
       }
     } catch (IOException | IllegalArgumentException e) {
-      throw new RunbookException(
-          RunbookError.JOURNAL_DAMAGED, "the file is no evidence bundle: " + e, e);
+      throw new RunbookException(RunbookError.JOURNAL_DAMAGED, Text.of("bundle.invalid", e), e);
     }
     return new EvidenceBundle(parts);
   }

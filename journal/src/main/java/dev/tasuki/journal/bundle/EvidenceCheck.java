@@ -9,6 +9,7 @@ import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.SignedEntries;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -70,9 +71,7 @@ public record EvidenceCheck(
             .map(SignedHead.Item::digest)
             .toList();
     if (!signed.equals(lines.stream().map(Json::digestOfText).toList())) {
-      flaws.add(
-          "the entries are not the %d that the signed heads list for this run"
-              .formatted(signed.size()));
+      flaws.add(Text.of("listed", signed.size()).english());
     }
     checkFiles(bundle, run, entries, flaws);
     List<String> starterKeys = starterKeys(entries, flaws);
@@ -123,7 +122,7 @@ public record EvidenceCheck(
       try {
         SignedEntries.verifiedKey(one.entry()).map(JournalEntry::line).ifPresent(keys::add);
       } catch (RunbookException | IllegalArgumentException e) {
-        flaws.add("the starter's signature in entry %d does not fit".formatted(one.number()));
+        flaws.add(Text.of("starter", one.number()).english());
       }
     }
     return List.copyOf(keys);

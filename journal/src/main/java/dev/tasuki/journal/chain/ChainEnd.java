@@ -3,6 +3,7 @@ package dev.tasuki.journal.chain;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -64,11 +65,11 @@ final class ChainEnd {
       forgottenThrough = Math.max(0, endAtStart - SEGMENTS_READ_AT_START);
       ReadAhead.segments(store, forgottenThrough + 1, endAtStart).forEach(this::check);
     } else if (!stillThere(last.get())) {
-      throw JournalSegment.damaged("segment %d was removed or replaced".formatted(number()));
+      throw JournalSegment.damaged(Text.of("segment.replaced", number()));
     }
     readOn();
     if (number() < endAtStart) {
-      throw JournalSegment.damaged("segment %d is missing".formatted(number() + 1));
+      throw JournalSegment.damaged(Text.of("segment.missing", number() + 1));
     }
   }
 
@@ -91,7 +92,7 @@ final class ChainEnd {
   private void check(JournalSegment segment) {
     List<String> flaws = segment.flaws(last, writer.trusted());
     if (!flaws.isEmpty()) {
-      throw JournalSegment.damaged(flaws.getFirst());
+      throw JournalSegment.damaged(Text.unkeyed(flaws.getFirst()));
     }
     accept(segment.signed());
   }

@@ -7,6 +7,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.signature.LineKey;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -186,7 +187,7 @@ public final class ChainedJournal implements Journal {
   private RunbookException unreachable() {
     return new RunbookException(
         RunbookError.JOURNAL_UNREACHABLE,
-        "nothing is done until the journal can be written: " + outage().orElse(SLOW));
+        Text.of("journal.away", Text.unkeyed(outage().orElse(SLOW))));
   }
 
   @Override

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,7 +106,7 @@ public record JournalSearch(
     } catch (NumberFormatException | IndexOutOfBoundsException e) {
       throw new RunbookException(
           RunbookError.JOURNAL_DAMAGED,
-          "%s is not what the segments say".formatted(JournalNames.index(volume)),
+          Text.of("journal.bad-index", JournalNames.index(volume)),
           e);
     }
   }

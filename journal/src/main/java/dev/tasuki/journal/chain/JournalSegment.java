@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,8 +29,7 @@ public record JournalSegment(SignedHead signed, List<String> lines) {
 
   /** As {@link #find}, of one that has to be there. */
   public static JournalSegment read(JournalStore store, long number) throws IOException {
-    return find(store, number)
-        .orElseThrow(() -> damaged("segment %d is missing".formatted(number)));
+    return find(store, number).orElseThrow(() -> damaged(Text.of("segment.missing", number)));
   }
 
   private static JournalSegment parse(long number, byte[] bytes) {
@@ -40,18 +40,15 @@ public record JournalSegment(SignedHead signed, List<String> lines) {
       }
       SignedHead signed = SignedHead.read(lines.get(0), lines.get(1));
       if (signed.head().segment() != number) {
-        throw damaged(
-            "segment %d lies in the place of segment %d"
-                .formatted(signed.head().segment(), number));
+        throw damaged(Text.of("segment.moved", signed.head().segment(), number));
       }
       return new JournalSegment(signed, lines.subList(2, lines.size() - 1));
     } catch (IllegalArgumentException e) {
-      throw new RunbookException(
-          RunbookError.JOURNAL_DAMAGED, "segment %d cannot be read".formatted(number), e);
+      throw new RunbookException(RunbookError.JOURNAL_DAMAGED, Text.of("illegible", number), e);
     }
   }
 
-  static RunbookException damaged(String flaw) {
+  static RunbookException damaged(Text flaw) {
     return new RunbookException(RunbookError.JOURNAL_DAMAGED, flaw);
   }
 
@@ -72,9 +69,7 @@ public record JournalSegment(SignedHead signed, List<String> lines) {
     if (!found.equals(wanted)) {
       for (int i = 0; i < wanted.size(); i++) {
         if (!found.contains(wanted.get(i))) {
-          flaws.add(
-              "entry %d of segment %d is missing or changed"
-                  .formatted(head.first() + i, head.segment()));
+          flaws.add(Text.of("segment.bad-entry", head.first() + i, head.segment()).english());
         }
       }
       if (found.containsAll(wanted)) {

@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.RunEntries;
 import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -84,11 +85,7 @@ public final class JournalVerification {
       }
     }
     if (!all.hasNext()) {
-      pins.forEach(
-          pin ->
-              flaws.add(
-                  "the pinned head %s is not there: the journal was cut off or written anew"
-                      .formatted(pin)));
+      pins.forEach(pin -> flaws.add(Text.of("pin", pin).english()));
     }
     return new Result(
         entries, before.map(SignedHead::pin).orElse(""), List.copyOf(signers), List.copyOf(flaws));

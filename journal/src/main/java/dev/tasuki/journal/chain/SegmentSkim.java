@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -33,10 +34,10 @@ record SegmentSkim(long number, List<String> lines) {
     byte[] bytes =
         store
             .read(JournalNames.segment(number))
-            .orElseThrow(() -> JournalSegment.damaged("segment %d is missing".formatted(number)));
+            .orElseThrow(() -> JournalSegment.damaged(Text.of("segment.missing", number)));
     List<String> lines = List.of(new String(bytes, UTF_8).split("\n", -1));
     if (lines.size() <= HEAD_LINES || !lines.getLast().isEmpty()) {
-      throw JournalSegment.damaged("segment %d cannot be read".formatted(number));
+      throw JournalSegment.damaged(Text.of("illegible", number));
     }
     return new SegmentSkim(number, lines.subList(0, lines.size() - 1));
   }
@@ -104,7 +105,6 @@ record SegmentSkim(long number, List<String> lines) {
   }
 
   private RunbookException unreadable(Exception cause) {
-    return new RunbookException(
-        RunbookError.JOURNAL_DAMAGED, "segment %d cannot be read".formatted(number), cause);
+    return new RunbookException(RunbookError.JOURNAL_DAMAGED, Text.of("illegible", number), cause);
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.journal.chain;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.signature.LineKey;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -108,9 +109,7 @@ public record SignedHead(Head head, String line, String signature) {
     if (!LineKey.fits(head.key(), SIGNED_AS + line, signature)) {
       flaws.add("the signature of segment %d does not fit".formatted(head.segment()));
     } else if (!keys.contains(head.key())) {
-      flaws.add(
-          "segment %d is signed by the unknown key %s"
-              .formatted(head.segment(), JournalEntry.line(head.key())));
+      flaws.add(Text.of("stranger", head.segment(), JournalEntry.line(head.key())).english());
     }
     if (before.isPresent() && !follows(before.get())) {
       flaws.add("segment %d does not follow the one before it".formatted(head.segment()));

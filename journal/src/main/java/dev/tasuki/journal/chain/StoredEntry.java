@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,8 +31,7 @@ public record StoredEntry(long number, String previous, JournalEntry entry) {
       return Optional.ofNullable(Json.read(line, StoredEntry.class))
           .orElseThrow(IllegalArgumentException::new);
     } catch (IllegalArgumentException e) {
-      throw new RunbookException(
-          RunbookError.JOURNAL_DAMAGED, "a line of the journal is no entry", e);
+      throw new RunbookException(RunbookError.JOURNAL_DAMAGED, Text.of("journal.bad-line"), e);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.tasuki.journal.chain;
 
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class VerifiedEntries {
     JournalSegment segment = JournalSegment.read(store, row.segment());
     List<String> flaws = segment.flaws(Optional.empty(), keys);
     if (!flaws.isEmpty()) {
-      throw JournalSegment.damaged(flaws.getFirst());
+      throw JournalSegment.damaged(Text.unkeyed(flaws.getFirst()));
     }
     return segment.entries().stream()
         .filter(stored -> stored.number() == row.number())
@@ -33,8 +34,6 @@ public final class VerifiedEntries {
         .findFirst()
         .orElseThrow(
             () ->
-                JournalSegment.damaged(
-                    "entry %d of segment %d is missing or changed"
-                        .formatted(row.number(), row.segment())));
+                JournalSegment.damaged(Text.of("segment.bad-entry", row.number(), row.segment())));
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.journal.store;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -23,7 +24,7 @@ public record CopyingStore(JournalStore original, JournalStore copy) implements 
         copy.create(name, content.get());
       } else if (!Arrays.equals(earlier.get(), content.get())) {
         throw new RunbookException(
-            RunbookError.JOURNAL_DAMAGED, "%s differs from its earlier copy".formatted(name));
+            RunbookError.JOURNAL_DAMAGED, Text.of("journal.copy-differs", name));
       }
     }
     return content;

@@ -10,6 +10,7 @@ import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -72,8 +73,7 @@ public final class JournalCheckup implements Checkup {
                 spool -> Files.isWritable(Files.exists(spool) ? spool : spool.resolveSibling("")))
             .isPresent()
         ? Optional.empty()
-        : Optional.of(
-            "entries can be lost while the store is away: name a folder that can be written as journal.spool or evidence.folder");
+        : Optional.of(Text.of("journal.spool").english());
   }
 
   @Override

@@ -18,6 +18,7 @@ import dev.tasuki.runs.signed.FreezeRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -80,13 +81,12 @@ public final class JournalledSwitches implements SwitchboardCopies {
     Optional<String> away = journal.outage();
     if (away.isPresent()) {
       throw new RunbookException(
-          RunbookError.JOURNAL_UNREACHABLE, "the journal cannot be read: " + away.get());
+          RunbookError.JOURNAL_UNREACHABLE, Text.of("journal.unread", away.get()));
     }
     try (JournalStore store = Journals.store(settings.location(), secrets)) {
       return read(store);
     } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
-      throw new RunbookException(
-          RunbookError.JOURNAL_UNREACHABLE, "the journal cannot be read: " + e, e);
+      throw new RunbookException(RunbookError.JOURNAL_UNREACHABLE, Text.of("journal.unread", e), e);
     }
   }
 

@@ -13,6 +13,7 @@ import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.UsedIds;
 import dev.tasuki.runs.signature.LineKey;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -83,10 +84,7 @@ public final class Journals {
         .map(signing -> new LineKey(signing.id(), secrets.find(signing.key())))
         .filter(key -> settings.verifying().containsValue(key.publicText()))
         .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.KEY_UNUSABLE,
-                    "journal.signing has to name a key whose public half is under journal.verifying: tasuki keys new --journal"));
+            () -> new RunbookException(RunbookError.KEY_UNUSABLE, Text.of("journal.bad-key")));
   }
 
   /** What says who may do what. Tokens, addresses and references to secrets stay out. */

@@ -58,10 +58,10 @@ public final class Text {
   /**
    * The sentence of a key.
    *
-   * @param arguments texts, instants, or data, which is inserted as {@code toString} writes it
+   * @param arguments texts, instants, or data, which is inserted as {@code %s} writes it
    * @throws IllegalArgumentException if there is no such key, or it needs more arguments
    */
-  public static Text of(String key, Object... arguments) {
+  public static Text of(String key, @Nullable Object... arguments) {
     List<Text> parts = Arrays.stream(arguments).map(Text::argument).toList();
     String english =
         Bundles.fill(key, inEnglish(parts), Locale.ENGLISH)
@@ -202,11 +202,11 @@ public final class Text {
     return new Text(form, TextForm.english(form).orElseGet(form::toString));
   }
 
-  private static Text argument(Object value) {
+  private static Text argument(@Nullable Object value) {
     return switch (value) {
       case Text text -> text;
       case Instant time -> new Text(List.of(TextForm.TIME, time.toString()), time.toString());
-      default -> literal(value.toString());
+      case null, default -> literal(String.valueOf(value));
     };
   }
 

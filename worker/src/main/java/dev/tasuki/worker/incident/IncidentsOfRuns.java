@@ -18,6 +18,7 @@ import dev.tasuki.protocol.policy.IncidentNames;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.IncidentWorkflow;
 import dev.tasuki.workflows.namespace.IncidentClient;
 import dev.tasuki.workflows.run.memo.RunMemo;
@@ -177,8 +178,6 @@ public final class IncidentsOfRuns implements IncidentAccess {
       }
     }
     return new RunbookException(
-        RunbookError.TARGET_TRANSIENT,
-        "the incident did not answer in time; a repeat is safe",
-        failure);
+        RunbookError.TARGET_TRANSIENT, Text.of("incident.timeout"), failure);
   }
 }

@@ -172,10 +172,7 @@ public final class SwitchWatch implements Switches, AutoCloseable {
       throw e.error() == RunbookError.SWITCHES_UNKNOWN
           ? e
           : new RunbookException(
-              RunbookError.SWITCHES_UNKNOWN,
-              "nothing more was changed, since nobody can tell what is paused now: "
-                  + e.getMessage(),
-              e);
+              RunbookError.SWITCHES_UNKNOWN, Text.of("pauses.unknown", e.text()), e);
     }
   }
 

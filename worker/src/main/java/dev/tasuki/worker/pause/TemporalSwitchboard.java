@@ -3,6 +3,7 @@ package dev.tasuki.worker.pause;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.pause.Switchboard;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.pause.recovery.SwitchesFollower;
 import dev.tasuki.workflows.pause.recovery.SwitchesRecovery;
 
@@ -22,9 +23,7 @@ public final class TemporalSwitchboard implements SwitchboardSource {
       throw e;
     } catch (RuntimeException e) {
       throw new RunbookException(
-          RunbookError.TEMPORAL_UNREACHABLE,
-          "what is paused could not be read: " + e.getMessage(),
-          e);
+          RunbookError.TEMPORAL_UNREACHABLE, Text.of("pauses-unread", e.getMessage()), e);
     }
   }
 }

@@ -85,9 +85,7 @@ public final class AwsStep {
     AwsAnswer all = aws.readAll(attempt, call, MOST_ITEMS);
     if (all.bool("truncated")) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "%s lists more than %d items, so nothing can be concluded from it"
-              .formatted(call, MOST_ITEMS));
+          RunbookError.TARGET_INVALID, Text.of("aws.too-many", call, MOST_ITEMS));
     }
     return all;
   }
@@ -135,9 +133,7 @@ public final class AwsStep {
               || result.text("organizationsDecisionDetail.allowedByOrganizations").equals("false");
       if (!unsure && call().mode() != Mode.DIAGNOSE) {
         throw new RunbookException(
-            RunbookError.TARGET_DENIED,
-            "role %s lacks %s on %s; tasuki permissions prints the policy that it needs"
-                .formatted(role, action, resource));
+            RunbookError.TARGET_DENIED, Text.of("role.lacks", role, action, resource));
       }
     }
     return false;
@@ -253,14 +249,13 @@ public final class AwsStep {
    * @param what name or id of what is waited for
    */
   public <T> T await(String what, Duration within, Supplier<Optional<T>> look) {
-    say("waits for AWS to finish %s".formatted(what));
+    say(Text.of("aws.waiting", what).english());
     return poll(within, look)
         .orElseThrow(
             () ->
                 new RunbookException(
                     RunbookError.STEP_LATE,
-                    "AWS has not finished %s within %s and goes on with it; retry waits again"
-                        .formatted(what, DurationText.write(within))));
+                    Text.of("aws.unfinished", what, DurationText.write(within))));
   }
 
   /** The first structure at a path; {@code TARGET_NOT_FOUND} if there is none. */
@@ -269,9 +264,7 @@ public final class AwsStep {
   }
 
   public static RunbookException missing(String name) {
-    return new RunbookException(
-        RunbookError.TARGET_NOT_FOUND,
-        "AWS does not know \"%s\"; check the name, the account and the region".formatted(name));
+    return new RunbookException(RunbookError.TARGET_NOT_FOUND, Text.of("aws.not-found", name));
   }
 
   /** Whether the error says that nothing was done. */
@@ -281,8 +274,7 @@ public final class AwsStep {
 
   /** AWS took the request, and failed later. */
   public static RunbookException failed(String name, String why) {
-    return new RunbookException(
-        RunbookError.TARGET_INVALID, "AWS could not finish %s: %s".formatted(name, why));
+    return new RunbookException(RunbookError.TARGET_INVALID, Text.of("aws.failed", name, why));
   }
 
   /** The effect of a step that has nothing to send. */

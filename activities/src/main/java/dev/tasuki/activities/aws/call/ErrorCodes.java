@@ -3,6 +3,7 @@ package dev.tasuki.activities.aws.call;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -44,12 +45,12 @@ public final class ErrorCodes {
 
   public static TargetFailure failure(AwsError error) {
     String id = error.requestId().isEmpty() ? "" : " [" + error.requestId() + "]";
-    String message =
-        "AWS answered %d %s: %s"
-            .formatted(
-                error.status(),
-                error.code(),
-                ShortText.of(String.valueOf(error.getMessage()), 800) + id);
+    Text message =
+        Text.of(
+            "aws.error",
+            error.status(),
+            error.code(),
+            ShortText.of(String.valueOf(error.getMessage()), 800) + id);
     return refusal(error)
         .<TargetFailure>map(code -> new TargetFailure.Refused(code, message, Optional.empty()))
         .orElseGet(() -> new TargetFailure.Unanswered(message));

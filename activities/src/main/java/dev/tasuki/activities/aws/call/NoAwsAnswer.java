@@ -1,6 +1,7 @@
 package dev.tasuki.activities.aws.call;
 
 import dev.tasuki.activities.dispatch.TargetFailure;
+import dev.tasuki.values.message.Text;
 
 /** AWS was not reached, or nothing readable came back in time. */
 public final class NoAwsAnswer extends RuntimeException {
@@ -14,7 +15,7 @@ public final class NoAwsAnswer extends RuntimeException {
   }
 
   public TargetFailure failure() {
-    String message = String.valueOf(getMessage());
+    Text message = Text.unkeyed(String.valueOf(getMessage()));
     return sent ? new TargetFailure.Unanswered(message) : new TargetFailure.Unsent(message);
   }
 }

@@ -5,6 +5,7 @@ import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.Map;
 
 /**
@@ -31,9 +32,7 @@ public record ReferencedSecrets(Secrets secrets, AwsCalls aws) {
           default -> "";
         };
     if (secret.isEmpty()) {
-      throw new RunbookException(
-          RunbookError.SECRET_UNRESOLVED,
-          "the step's secret names no text in env, file or aws-secretsmanager");
+      throw new RunbookException(RunbookError.SECRET_UNRESOLVED, Text.of("secret.empty"));
     }
     return secret;
   }

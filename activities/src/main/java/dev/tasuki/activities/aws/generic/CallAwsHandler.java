@@ -187,7 +187,7 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
     return row(input)
         .probe()
         .map(effect -> new RowReads(aws, lost, call).probe(effect, since))
-        .orElseGet(() -> new ProbeAnswer.CannotTell(call + " has no probe"));
+        .orElseGet(() -> new ProbeAnswer.CannotTell(Text.of("probe.none", call).english()));
   }
 
   /** When an attempt of this group first sent a request whose outcome is unknown. */
@@ -211,8 +211,6 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
         .orElseThrow(
             () ->
                 new RunbookException(
-                    RunbookError.INPUT_INVALID,
-                    "this worker does not call %s; see docs/reference/aws-operations.md"
-                        .formatted(call(input))));
+                    RunbookError.INPUT_INVALID, Text.of("aws.not-callable", call(input))));
   }
 }

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,9 +44,7 @@ public record ParameterSecrets(Map<String, List<String>> listed, Secrets secrets
     String account = attempt.call().target().account();
     if (!listed.getOrDefault(account, List.of()).contains(reference)) {
       throw new RunbookException(
-          RunbookError.SECRET_UNRESOLVED,
-          "the step's secret may not be sent to AWS; list its reference under accounts.%s.secrets in tasuki.yml"
-              .formatted(account));
+          RunbookError.SECRET_UNRESOLVED, Text.of("aws.secret-unlisted", account));
     }
   }
 }

@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.aws.ReadMetric.MetricPoint;
 import dev.tasuki.catalogue.aws.ReadMetric.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -57,8 +58,7 @@ public final class ReadMetricHandler implements ReadingHandler<Input, Output> {
         || times.size() != values.size()) {
       throw new RunbookException(
           states.contains("Forbidden") ? RunbookError.TARGET_DENIED : RunbookError.TARGET_TRANSIENT,
-          "CloudWatch did not give all values of \"%s\": %s"
-              .formatted(input.metric(), String.join(", ", new TreeSet<>(states))));
+          Text.of("metric.partial", input.metric(), String.join(", ", new TreeSet<>(states))));
     }
     List<MetricPoint> points =
         IntStream.range(0, times.size())
@@ -89,8 +89,10 @@ public final class ReadMetricHandler implements ReadingHandler<Input, Output> {
     if (input.period().toSecondsPart() != 0 || periods < 1 || periods > ReadMetric.MOST_POINTS) {
       throw new RunbookException(
           RunbookError.INPUT_INVALID,
-          "the period \"%s\" must be whole minutes and fit 1 to 1,000 times into the window \"%s\""
-              .formatted(DurationText.write(input.period()), DurationText.write(input.window())));
+          Text.of(
+              "metric.period",
+              DurationText.write(input.period()),
+              DurationText.write(input.window())));
     }
     // Whole periods only: the sum of one that has just begun would look like a drop.
     Instant end = clock.instant().truncatedTo(ChronoUnit.MINUTES);

@@ -17,6 +17,7 @@ import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.Values;
 import java.time.Instant;
@@ -100,14 +101,13 @@ final class RowReads {
             new ActionAnswer(RunbookAnswers.json(change, answer, List.of()), true));
       }
       return holds(effect.notHappened(), cases)
-          ? new ProbeAnswer.DidNotHappen("%s shows no effect of %s".formatted(operation, change))
-          : new ProbeAnswer.CannotTell(
-              "%s does not show whether %s happened".formatted(operation, change));
+          ? new ProbeAnswer.DidNotHappen(Text.of("probe.no-effect", operation, change).english())
+          : new ProbeAnswer.CannotTell(Text.of("probe.cannot-tell", operation, change).english());
     } catch (RunbookException e) {
       if (e.error() != RunbookError.EXPRESSION_INVALID) {
         throw e;
       }
-      return new ProbeAnswer.CannotTell("its probe cannot be read: " + e.getMessage());
+      return new ProbeAnswer.CannotTell(Text.of("probe-cannot-be", e.getMessage()).english());
     }
   }
 
@@ -116,7 +116,7 @@ final class RowReads {
   }
 
   private String tooMany(RowRead read) {
-    return "%s lists too much to judge %s by it".formatted(read.operation(), change);
+    return Text.of("probe.too-many", read.operation(), change).english();
   }
 
   private ReadResult read(RowRead read) {

@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.aws.operation.AwsOperation.Acceptor;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import io.burt.jmespath.RuntimeConfiguration;
 import io.burt.jmespath.jackson.JacksonRuntime;
 import java.util.Map;
@@ -37,8 +38,7 @@ final class WaiterPoll {
             .orElseThrow(
                 () ->
                     new RunbookException(
-                        RunbookError.INPUT_INVALID,
-                        "%s has no waiter named \"%s\"".formatted(call, name)));
+                        RunbookError.INPUT_INVALID, Text.of("waiter.unknown", call, name)));
   }
 
   /**
@@ -53,9 +53,7 @@ final class WaiterPoll {
       AwsAnswer answer = reading.get();
       if (answer.bool(JoinedPages.TRUNCATED)) {
         throw new RunbookException(
-            RunbookError.TARGET_INVALID,
-            "the waiter %s cannot judge a list that was cut; ask for less, or raise \"limit\""
-                .formatted(waiter.name()));
+            RunbookError.TARGET_INVALID, Text.of("waiter.cut", waiter.name()));
       }
       fields = answer.fields();
       JsonNode tree = Json.mapper().valueToTree(ShapedValues.withApiNames(call, fields));
@@ -76,11 +74,9 @@ final class WaiterPoll {
     throw state.equals("failure")
         ? new RunbookException(
             RunbookError.STEP_LATE,
-            "the waiter %s gave up, since AWS says \"%s\""
-                .formatted(waiter.name(), said(accepted.orElseThrow())))
+            Text.of("waiter.failed", waiter.name(), said(accepted.orElseThrow())))
         : new RunbookException(
-            RunbookError.TARGET_TRANSIENT,
-            "the state that the waiter %s waits for is not reached yet".formatted(waiter.name()));
+            RunbookError.TARGET_TRANSIENT, Text.of("waiter.pending", waiter.name()));
   }
 
   private static String said(Acceptor acceptor) {

@@ -13,6 +13,7 @@ import dev.tasuki.protocol.activity.TargetClaim;
 import dev.tasuki.runbook.iam.RequestText;
 import dev.tasuki.runbook.iam.Wildcards;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -51,16 +52,12 @@ public final class ChangeLimits {
   public static void checkAccount(Account account, Collection<Account> all) {
     for (Account same : all) {
       if (same.limits().protectedAccount() && same.id().equals(account.id())) {
-        throw untouchable(
-            "nothing is changed in the account \"%s\", which tasuki.yml protects"
-                .formatted(same.name()));
+        throw untouchable(Text.of("limit.protected", same.name()));
       }
     }
     if (!account.changeable()) {
       throw new RunbookException(
-          RunbookError.TARGET_UNCONFIGURED,
-          "the account \"%s\" has a role that reads and none that changes; name one under \"change\" in tasuki.yml"
-              .formatted(account.name()));
+          RunbookError.TARGET_UNCONFIGURED, Text.of("account.read-only", account.name()));
     }
   }
 
@@ -109,15 +106,11 @@ public final class ChangeLimits {
 
   private void checkPlace(Account account, AwsCall change, String name) {
     if (name.startsWith("arn:aws") && !name.startsWith("arn:" + account.partition() + ":")) {
-      throw untouchable(
-          "%s is refused: it names an ARN outside the partition \"%s\""
-              .formatted(change, account.partition()));
+      throw untouchable(Text.of("limit.partition", change, account.partition()));
     }
     for (Account other : protectedAccounts) {
       if (name.matches("(?s)((arn:([^:]*:){3})|https?://[^/]+/)?" + other.id() + "([:/].*)?")) {
-        throw untouchable(
-            "%s is refused: it names the account \"%s\", which tasuki.yml protects"
-                .formatted(change, other.name()));
+        throw untouchable(Text.of("limit.account", change, other.name()));
       }
     }
   }
@@ -129,9 +122,7 @@ public final class ChangeLimits {
     if (RequestText.in(change.params()).stream()
         .flatMap(text -> text.path().stream().takeWhile(name -> !name.equals("parameters")))
         .anyMatch(name -> name.matches("target(s|maps|locations.*)"))) {
-      throw untouchable(
-          "%s is refused: targets that AWS selects cannot be counted; name each by its id"
-              .formatted(change));
+      throw untouchable(Text.of("limit.selected", change));
     }
     List<String> documents =
         switch (change.operation()) {
@@ -143,9 +134,7 @@ public final class ChangeLimits {
     for (String document : documents) {
       if (account.limits().ssmDocuments().stream()
           .noneMatch(listed -> Wildcards.fits(listed, document))) {
-        throw untouchable(
-            "%s is refused: accounts.%s.ssm-documents does not list the document \"%s\""
-                .formatted(change, account.name(), document));
+        throw untouchable(Text.of("limit.document", change, account.name(), document));
       }
     }
   }
@@ -174,9 +163,7 @@ public final class ChangeLimits {
   private static void checkTotal(
       Account account, AwsCall change, String key, int total, int limit) {
     if (total > limit) {
-      throw untouchable(
-          "%s is refused: it makes %d targets, and accounts.%s.%s allows %d"
-              .formatted(change, total, account.name(), key, limit));
+      throw untouchable(Text.of("limit.targets", change, total, account.name() + "." + key, limit));
     }
   }
 
@@ -192,7 +179,7 @@ public final class ChangeLimits {
     return digest.substring(digest.length() - DIGITS);
   }
 
-  private static RunbookException untouchable(String message) {
+  private static RunbookException untouchable(Text message) {
     return new RunbookException(RunbookError.TARGET_UNTOUCHABLE, message);
   }
 }

@@ -8,6 +8,7 @@ import dev.tasuki.activities.aws.call.ErrorCodes;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.TreeMap;
 
 /** Reads for the limits of one change. What cannot be read in whole refuses the change. */
@@ -33,8 +34,7 @@ final class LimitLookups {
       AwsAnswer answer = reads.readAll(attempt, placed, MOST);
       if (answer.bool("truncated")) {
         throw new RunbookException(
-            RunbookError.TARGET_UNTOUCHABLE,
-            "%s is refused: %s lists too much to tell what is protected".formatted(change, call));
+            RunbookError.TARGET_UNTOUCHABLE, Text.of("limit.too-many", change, call));
       }
       return answer;
     } catch (AwsError e) {
@@ -45,8 +45,7 @@ final class LimitLookups {
           ErrorCodes.refusal(e)
               .filter(code -> code != RunbookError.TARGET_NOT_FOUND)
               .orElse(RunbookError.TARGET_TRANSIENT),
-          "%s was not sent: %s tells what is protected, and AWS answered it with %s"
-              .formatted(change, call, e.code()),
+          Text.of("limit.unread", change, call, e.code()),
           e);
     }
   }

@@ -9,6 +9,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.iam.LimitReads;
 import dev.tasuki.runbook.iam.Wildcards;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -61,8 +62,7 @@ final class ProtectedPrincipals {
     AwsService iam = AwsServices.of("iam");
     if (named.in("username").isEmpty()
         && iam.shape(iam.operation(change.operation()).input()).member("userName").isPresent()) {
-      throw refusal(
-          "%s is refused: without \"userName\" it changes Tasuki's own identity".formatted(change));
+      throw refusal(Text.of("limit.no-user", change));
     }
     Stream.of("role", "user", "group").forEach(kind -> refuseAny(kind, named.in(kind + "name")));
     if (LimitReads.changesGroup(change.operation())) {
@@ -97,26 +97,20 @@ final class ProtectedPrincipals {
   private void refuseIfProtected(IamName principal) {
     String name = principal.name();
     if (account.limits().breakGlass().stream().anyMatch(pattern -> Wildcards.fits(pattern, name))) {
-      throw refusal(
-          "%s is refused: it concerns \"%s\", which accounts.%s.break-glass names"
-              .formatted(change, name, account.name()));
+      throw refusal(Text.of("limit.break-glass", change, name, account.name()));
     }
     // Other services are given such a role to work with, which does not change it.
     if (change.service().equals("iam")
         && principal.kind().equals("role")
         && Wildcards.fits("AWSServiceRoleFor*", name)) {
-      throw refusal(
-          "%s is refused: it concerns \"%s\", which is a service-linked role"
-              .formatted(change, name));
+      throw refusal(Text.of("limit.linked-role", change, name));
     }
     if (own.get().stream().flatMap(IamName::of).anyMatch(principal::is)) {
-      throw refusal(
-          "%s is refused: it concerns \"%s\", which is an identity of Tasuki itself"
-              .formatted(change, name));
+      throw refusal(Text.of("limit.own-identity", change, name));
     }
   }
 
-  private static RunbookException refusal(String message) {
+  private static RunbookException refusal(Text message) {
     return new RunbookException(RunbookError.NOT_ALLOWED, message);
   }
 }

@@ -8,6 +8,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.iam.Wildcards;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,10 +44,7 @@ final class ProtectedTags {
       return;
     }
     if (change.toString().matches("dynamodb (BatchWriteItem|.*Execute.*)")) {
-      throw new RunbookException(
-          RunbookError.TARGET_UNTOUCHABLE,
-          "%s is refused: no parameter names its tables, so their tags cannot be read; use an operation with \"tableName\""
-              .formatted(change));
+      throw new RunbookException(RunbookError.TARGET_UNTOUCHABLE, Text.of("limit.tables", change));
     }
     if (names.isEmpty()) {
       return;
@@ -81,10 +79,7 @@ final class ProtectedTags {
         Stream.of("groupname", "keyname", "launchtemplatename", "publicip")
             .anyMatch(field -> !named.in(field).isEmpty());
     if (byName && !change.operation().matches("(Create|Import|Run)(?!LaunchTemplateVersion).*")) {
-      throw new RunbookException(
-          RunbookError.TARGET_UNTOUCHABLE,
-          "%s is refused: the tags of an EC2 resource are read by its id; give the id in place of the name"
-              .formatted(change));
+      throw new RunbookException(RunbookError.TARGET_UNTOUCHABLE, Text.of("limit.by-name", change));
     }
   }
 
@@ -206,8 +201,7 @@ final class ProtectedTags {
                               && Wildcards.fits(value, tag.text("value")))) {
                 throw new RunbookException(
                     RunbookError.TARGET_UNTOUCHABLE,
-                    "%s is refused: \"%s\" has the tag \"%s\", which accounts.%s.protected-tags names"
-                        .formatted(change, resource, key, account.name()));
+                    Text.of("limit.tagged", change, resource, key, account.name()));
               }
             });
   }

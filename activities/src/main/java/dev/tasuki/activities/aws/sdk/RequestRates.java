@@ -3,6 +3,7 @@ package dev.tasuki.activities.aws.sdk;
 import com.google.common.util.concurrent.RateLimiter;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +44,7 @@ final class RequestRates {
     void await() {
       if (!limiter.tryAcquire(LONGEST_WAIT)) {
         throw new RunbookException(
-            RunbookError.TARGET_THROTTLED,
-            "too many requests wait for %s in account \"%s\", so this one was not sent"
-                .formatted(service, account));
+            RunbookError.TARGET_THROTTLED, Text.of("call.too-many", service, account));
       }
     }
 

@@ -18,6 +18,7 @@ import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
@@ -38,8 +39,7 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
           (attempt, _, _, _) -> {
             throw new RunbookException(
                 RunbookError.TARGET_UNCONFIGURED,
-                "this worker's configuration has no account \"%s\""
-                    .formatted(attempt.call().target().account()));
+                Text.of("account.unknown", attempt.call().target().account()));
           });
 
   private static final int READ_TRIES = 3;
@@ -106,10 +106,7 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
       }
       throw e;
     }
-    throw new RunbookException(
-        RunbookError.TARGET_INVALID,
-        "the dry run of %s was answered like a real request; look whether it changed something"
-            .formatted(call));
+    throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("aws.dry-run-real", call));
   }
 
   /** Sends a request that belongs to no run, once: no limit or fence counts for it. */
@@ -172,7 +169,9 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
         throw e;
       }
       throw new RunbookException(
-          RunbookError.INPUT_INVALID, "%s cannot be called: %s".formatted(call, e.getMessage()), e);
+          RunbookError.INPUT_INVALID,
+          Text.of("test.cannot-be-called", call, Text.unkeyed(String.valueOf(e.getMessage()))),
+          e);
     }
   }
 
@@ -183,13 +182,12 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
     String cause = CauseText.of(thrown);
     if (thrown.getCause() instanceof ConnectTimeoutException
         || new NetworkFailures().read(thrown).orElse(null) instanceof TargetFailure.Unsent) {
-      return new NoAwsAnswer("%s could not be sent to AWS: %s".formatted(where, cause), false);
+      return new NoAwsAnswer(Text.of("aws.unsent", where, cause).english(), false);
     }
     return new NoAwsAnswer(
         transmission.tooLarge()
-            ? "the answer to %s is larger than 16 MiB; ask for smaller pages".formatted(where)
-            : "AWS gave no readable answer to %s within %s: %s"
-                .formatted(where, DurationText.write(call.timeout()), cause),
+            ? Text.of("aws.too-large", where).english()
+            : Text.of("aws.unanswered", where, DurationText.write(call.timeout()), cause).english(),
         true);
   }
 

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.aws.operation.AwsShape.Member;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.MomentText;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -49,8 +50,7 @@ final class SdkValues {
           Member member = service.shape(shape).member(name.toString()).orElse(null);
           SdkField<?> field = member == null ? null : field(fields, member);
           if (member == null || field == null) {
-            throw new RunbookException(
-                RunbookError.INPUT_INVALID, "AWS takes no parameter \"%s\"".formatted(at));
+            throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("aws.no-parameter", at));
           }
           field.set(builder, toSdk(field, member.shape(), value, at));
         });
@@ -96,9 +96,7 @@ final class SdkValues {
           shape.type() == AwsShape.Type.BLOB
               ? "Base64"
               : shape.type().name().toLowerCase(Locale.ROOT);
-      throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "the parameter \"%s\" does not fit AWS's type %s".formatted(path, type));
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("aws.wrong-type", path, type));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.activities.aws.sdk;
 import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.net.MalformedURLException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -38,10 +39,7 @@ final class ServiceJars extends URLClassLoader {
       return LOADER.loadClass(service.metadata().sdkPackage() + "." + name);
     } catch (ClassNotFoundException e) {
       throw new RunbookException(
-          RunbookError.TOOL_MISSING,
-          "the AWS SDK's jar for \"%s\" is missing or damaged; unpack the archive of this release again"
-              .formatted(service.name()),
-          e);
+          RunbookError.TOOL_MISSING, Text.of("aws.no-jar", service.name()), e);
     }
   }
 

@@ -109,8 +109,7 @@ record Access(Config config, Optional<BearerToken> token) {
     String port = environment.apply("KUBERNETES_SERVICE_PORT");
     if (host == null || port == null) {
       throw new RunbookException(
-          RunbookError.TARGET_UNCONFIGURED,
-          Text.of("cluster.not-within", cluster.name()).english());
+          RunbookError.TARGET_UNCONFIGURED, Text.of("cluster.not-within", cluster.name()));
     }
     String address = host.contains(":") ? "[" + host + "]" : host;
     Config config =
@@ -126,7 +125,7 @@ record Access(Config config, Optional<BearerToken> token) {
     if (!Files.isReadable(file)) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED,
-          "the %s \"%s\" of cluster \"%s\" cannot be read".formatted(what, file, cluster.name()));
+          Text.of("cluster-cannot-be", Text.unkeyed(what), file, cluster.name()));
     }
     return file;
   }

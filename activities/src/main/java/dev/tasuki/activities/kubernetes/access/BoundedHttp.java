@@ -54,13 +54,12 @@ final class BoundedHttp extends JdkHttpClientFactory {
       if (!free.tryAcquire(WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
         return refused(
             RunbookError.TARGET_THROTTLED,
-            Text.of("cluster.busy", AT_ONCE, cluster, identity == Identity.READ ? "read" : "change")
-                .english());
+            Text.of(
+                "cluster.busy", AT_ONCE, cluster, identity == Identity.READ ? "read" : "change"));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return refused(
-          RunbookError.TARGET_TRANSIENT, "the worker is stopping; nothing more was sent");
+      return refused(RunbookError.TARGET_TRANSIENT, Text.of("cluster.stopping"));
     }
     try {
       return send.get().whenComplete((_, _) -> free.release());
@@ -70,7 +69,7 @@ final class BoundedHttp extends JdkHttpClientFactory {
     }
   }
 
-  private static <T> CompletableFuture<T> refused(RunbookError error, String message) {
+  private static <T> CompletableFuture<T> refused(RunbookError error, Text message) {
     return CompletableFuture.failedFuture(new RunbookException(error, message));
   }
 }

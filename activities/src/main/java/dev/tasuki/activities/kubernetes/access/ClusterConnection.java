@@ -2,6 +2,7 @@ package dev.tasuki.activities.kubernetes.access;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -47,8 +48,7 @@ final class ClusterConnection implements AutoCloseable {
     lock.lock();
     try {
       if (closed) {
-        throw new RunbookException(
-            RunbookError.TARGET_TRANSIENT, "the worker is stopping; nothing was sent");
+        throw new RunbookException(RunbookError.TARGET_TRANSIENT, Text.of("cluster.closed"));
       }
       if (key.isEmpty()) {
         Key made = maker.get();

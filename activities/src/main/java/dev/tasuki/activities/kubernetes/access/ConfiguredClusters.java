@@ -55,8 +55,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
         clusters,
         (_, login) -> {
           throw new RunbookException(
-              RunbookError.TARGET_UNCONFIGURED,
-              "nothing here makes tokens for the EKS cluster \"%s\"".formatted(login.cluster()));
+              RunbookError.TARGET_UNCONFIGURED, Text.of("eks.no-tokens", login.cluster()));
         });
   }
 
@@ -82,14 +81,13 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   public KubernetesClient of(String cluster, Identity identity) {
     if (!clusters.containsKey(cluster)) {
       throw new RunbookException(
-          RunbookError.TARGET_UNCONFIGURED,
-          "this worker's configuration has no cluster \"%s\"".formatted(cluster));
+          RunbookError.TARGET_UNCONFIGURED, Text.of("cluster.unknown", cluster));
     }
     ClusterConnection connection = connections.get(new Place(cluster, identity));
     if (connection == null) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED,
-          Text.of("cluster.read-only", cluster, cluster, cluster).english());
+          Text.of("cluster.read-only", cluster, cluster, cluster));
     }
     return connection.open();
   }
@@ -120,8 +118,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
     } catch (RuntimeException mayQuoteAKey) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED,
-          "the server address, a certificate or the client key of cluster \"%s\" cannot be used (%s); correct it in the kubeconfig or in tasuki.yml, then retry"
-              .formatted(cluster, CauseText.of(mayQuoteAKey)));
+          Text.of("kubeconfig.settings", cluster, Text.unkeyed(CauseText.of(mayQuoteAKey))));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.activities.kubernetes.access;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,13 +27,13 @@ final class FileToken implements BearerToken {
         return token;
       }
     } catch (IOException e) {
-      throw unusable("cannot be read (%s)".formatted(CauseText.ofFile(e)), e);
+      throw unusable(Text.of("cannot-be-read.2", CauseText.ofFile(e)), e);
     }
-    throw unusable("is empty", null);
+    throw unusable(Text.of("empty"), null);
   }
 
-  private RunbookException unusable(String what, @Nullable Throwable e) {
-    String message = "the token file \"%s\" of cluster \"%s\" %s".formatted(file, cluster, what);
+  private RunbookException unusable(Text what, @Nullable Throwable e) {
+    Text message = Text.of("cluster.token-file", file, cluster, what);
     return e == null
         ? new RunbookException(RunbookError.TARGET_UNCONFIGURED, message)
         : new RunbookException(RunbookError.TARGET_UNCONFIGURED, message, e);

@@ -3,6 +3,7 @@ package dev.tasuki.activities.kubernetes.access;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.Config;
 import java.nio.file.Path;
@@ -33,14 +34,10 @@ final class Kubeconfigs {
     Optional<String> found =
         Optional.ofNullable(config.getCurrentContext()).map(NamedContext::getName);
     if (wanted.isPresent() && !found.equals(wanted)) {
-      throw broken(
-          "the kubeconfig \"%s\" of cluster \"%s\" has no context \"%s\"; add it, or correct \"context\" in tasuki.yml"
-              .formatted(file, cluster, wanted.get()));
+      throw broken(Text.of("kubeconfig.context", file, cluster, wanted.get()));
     }
     if (needsServer && (found.isEmpty() || config.getFileWithCluster() == null)) {
-      throw broken(
-          "the kubeconfig \"%s\" of cluster \"%s\" names no API server; it needs a context with a cluster, chosen by \"current-context\" or by \"context\" in tasuki.yml"
-              .formatted(file, cluster));
+      throw broken(Text.of("kubeconfig.server", file, cluster));
     }
     return config;
   }
@@ -53,13 +50,11 @@ final class Kubeconfigs {
           : Config.autoConfigure(context.orElse(null));
     } catch (RuntimeException quotesTheFile) {
       // Not kept as the cause: a parser quotes the text that it stopped at, which may be a token.
-      throw broken(
-          "the kubeconfig \"%s\" of cluster \"%s\" cannot be parsed; expected a kubeconfig in YAML, or in JSON if it begins with a brace. Correct the file, then retry"
-              .formatted(name, cluster));
+      throw broken(Text.of("kubeconfig.syntax", name, cluster));
     }
   }
 
-  private static RunbookException broken(String message) {
+  private static RunbookException broken(Text message) {
     return new RunbookException(RunbookError.TARGET_UNCONFIGURED, message);
   }
 }

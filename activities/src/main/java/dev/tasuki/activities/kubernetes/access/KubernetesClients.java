@@ -5,6 +5,7 @@ import dev.tasuki.configuration.targets.Guarded;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Collection;
 import java.util.List;
@@ -41,9 +42,7 @@ public interface KubernetesClients {
   default KubernetesClient changing(ActionCall call) {
     if (call.mode() == Mode.DIAGNOSE) {
       throw new RunbookException(
-          RunbookError.INTERNAL_ERROR,
-          "step \"%s\" only diagnoses, and asked for the identity that changes"
-              .formatted(call.step()));
+          RunbookError.INTERNAL_ERROR, Text.of("cluster.diagnosing", call.step()));
     }
     return of(call.target().name(), Identity.CHANGE);
   }

@@ -4,6 +4,7 @@ import dev.tasuki.activities.dispatch.FailureReader;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -36,15 +37,14 @@ public final class KubernetesFailures implements FailureReader {
     for (int depth = 0; cause != null && depth < DEPTH; depth++, cause = cause.getCause()) {
       if (cause instanceof RunbookException refused) {
         return Optional.of(
-            new TargetFailure.Refused(
-                refused.error(), String.valueOf(refused.getMessage()), Optional.empty()));
+            new TargetFailure.Refused(refused.error(), refused.text(), Optional.empty()));
       }
     }
     return Optional.empty();
   }
 
   private static TargetFailure answered(KubernetesClientException e) {
-    String message = "the API server answered %d: %s".formatted(e.getCode(), text(e));
+    Text message = Text.of("cluster.answered", e.getCode(), text(e));
     if (e.getCode() >= SERVER_ERRORS) {
       // Also a gateway's answer on behalf of an API server that went on and did it.
       return new TargetFailure.Unanswered(message);
@@ -59,19 +59,17 @@ public final class KubernetesFailures implements FailureReader {
           default -> RunbookError.TARGET_INVALID;
         };
     return new TargetFailure.Refused(
-        code, message + missingRule(text(e)), retryAfter(e.getStatus()));
+        code, withMissingRule(message, text(e)), retryAfter(e.getStatus()));
   }
 
-  /** Which rule would have let it pass; empty where the refusal is about something else. */
-  private static String missingRule(String text) {
-    Matcher denied = DENIED.matcher(text);
-    if (denied.find()) {
-      String group = denied.group(3);
-      return ("; it lacks the rule \"%s\" on \"%s%s\": add it to that identity's role"
-              + " (docs/reference/actions.md lists what each action needs)")
-          .formatted(denied.group(1), denied.group(2), group.isEmpty() ? "" : "." + group);
+  /** Adds which rule would have let it pass, unless the refusal is about something else. */
+  private static Text withMissingRule(Text message, String said) {
+    Matcher denied = DENIED.matcher(said);
+    if (!denied.find()) {
+      return message;
     }
-    return "";
+    String resource = denied.group(2) + (denied.group(3).isEmpty() ? "" : "." + denied.group(3));
+    return Text.of("cluster.lacks-rule", message, denied.group(1), resource);
   }
 
   /** The server's own words, without the request's URL that the client adds. */

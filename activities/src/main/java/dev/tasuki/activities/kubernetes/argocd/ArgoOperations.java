@@ -104,21 +104,17 @@ final class ArgoOperations {
               return true;
             });
     if (withdrawn) {
-      throw new RunbookException(
-          RunbookError.TARGET_INVALID, Text.of("argocd.sync-window", shown).english());
+      throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("argocd.sync-window", shown));
     }
   }
 
   private ArgoApplication ask(ArgoApplication read, SortedMap<String, Object> operation) {
     if (!read.ended()) {
       throw new RunbookException(
-          RunbookError.TARGET_CONFLICT,
-          "another operation is under way on %s (%s); wait for its end, or break it off with"
-                  .formatted(shown, read.operation())
-              + " argocd.terminate");
+          RunbookError.TARGET_CONFLICT, Text.of("argocd.under-way", shown, read.operation()));
     }
     if (read.beingDeleted()) {
-      throw new RunbookException(RunbookError.TARGET_INVALID, shown + " is being deleted");
+      throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("being-deleted", shown));
     }
     Map<String, Object> patch = new TreeMap<>();
     patch.put("operation", operation);
@@ -133,10 +129,7 @@ final class ArgoOperations {
     ArgoApplication now = asked;
     while (true) {
       if (now.made(attempt.call()).isEmpty()) {
-        throw new RunbookException(
-            RunbookError.OUTCOME_UNKNOWN,
-            "another operation took the place of this step's on %s before its end was seen"
-                .formatted(shown));
+        throw new RunbookException(RunbookError.OUTCOME_UNKNOWN, Text.of("argocd.replaced", shown));
       }
       if (now.ended()) {
         return ended(now);
@@ -144,7 +137,8 @@ final class ArgoOperations {
       if (now.heldByWindow()) {
         withdrawWhatAWindowHolds();
       }
-      String phase = now.takenUp(attempt.call()) ? now.phase() : "waits for Argo CD";
+      Text phase =
+          now.takenUp(attempt.call()) ? Text.literal(now.phase()) : Text.of("waits-argo-cd");
       attempt.progress(
           Map.of(
               "line",
@@ -152,8 +146,7 @@ final class ArgoOperations {
                   "%s: %s %s".formatted(shown, phase, Tree.text(now.state(), "message")).strip())));
       if (clock.instant().isAfter(until)) {
         throw new RunbookException(
-            RunbookError.OUTCOME_UNKNOWN,
-            "the operation on %s goes on (%s); it was not broken off".formatted(shown, phase));
+            RunbookError.OUTCOME_UNKNOWN, Text.of("argocd.running", shown, phase));
       }
       attempt.pause(BETWEEN_LOOKS);
       now = new ArgoApplication(place.get());
@@ -168,8 +161,7 @@ final class ArgoOperations {
     if (!now.phase().equals("Succeeded")) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "Argo CD ended the operation on %s as %s: %s%s"
-              .formatted(shown, now.phase(), message, failed(resources)));
+          Text.of("argocd.failed", shown, now.phase(), message + failed(resources)));
     }
     return new OperationEnd(
         true,

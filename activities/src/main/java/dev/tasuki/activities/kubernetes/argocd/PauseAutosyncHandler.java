@@ -52,10 +52,7 @@ public record PauseAutosyncHandler(KubernetesClients clients)
   /** A server that does not know the field forgets it, and the sync would go on. */
   private static void rehearse(OneObject place, ArgoApplication read, String mark) {
     if (new ArgoApplication(place.rehearseMerge(read.object(), patch(mark), "")).syncsByItself()) {
-      throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "this Argo CD does not know \"syncPolicy.automated.enabled\", so that automated sync"
-              + " cannot be paused without losing its settings; it takes Argo CD 3.1 or later");
+      throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("argocd.too-old"));
     }
   }
 

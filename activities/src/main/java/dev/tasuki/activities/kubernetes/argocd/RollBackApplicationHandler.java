@@ -72,17 +72,16 @@ public record RollBackApplicationHandler(KubernetesClients clients, InstantSourc
                 () ->
                     new RunbookException(
                         RunbookError.TARGET_NOT_FOUND,
-                        "the history of Application \"%s/%s\" has no id %d; it has %s"
-                            .formatted(
-                                input.namespace(),
-                                input.application(),
-                                input.id(),
-                                history.stream().map(entry -> Tree.text(entry, "id")).toList())));
+                        Text.of(
+                            "argocd.no-history",
+                            input.namespace(),
+                            input.application(),
+                            input.id(),
+                            history.stream().map(entry -> Tree.text(entry, "id")).toList())));
     if (ArgoApplication.sources(found).isEmpty()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "the history of Application \"%s/%s\" does not say from where id %d came"
-              .formatted(input.namespace(), input.application(), input.id()));
+          Text.of("argocd.no-source", input.namespace(), input.application(), input.id()));
     }
     return found;
   }
@@ -102,7 +101,7 @@ public record RollBackApplicationHandler(KubernetesClients clients, InstantSourc
     if (application.syncsByItself()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          Text.of("argocd.would-resync", input.namespace(), input.application()).english());
+          Text.of("argocd.would-resync", input.namespace(), input.application()));
     }
     SortedMap<String, Object> sync = new TreeMap<>();
     sync.put("prune", input.prune());

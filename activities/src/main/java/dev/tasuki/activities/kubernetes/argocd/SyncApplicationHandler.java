@@ -125,16 +125,14 @@ public record SyncApplicationHandler(KubernetesClients clients, InstantSource cl
   }
 
   private static void check(Input input, ArgoApplication application) {
+    String shown = "Application \"%s/%s\"".formatted(input.namespace(), input.application());
     boolean several = application.hasSeveralSources();
     int sources = application.sources().size();
     if (several && !input.revision().isEmpty()) {
-      throw invalid(input, "has %d sources; write \"revisions\", one for each".formatted(sources));
+      throw invalid(Text.of("argocd.needs-revisions", shown, sources));
     }
     if (!input.revisions().isEmpty() && (!several || input.revisions().size() != sources)) {
-      throw invalid(
-          input,
-          "has %d sources, and \"revisions\" names %d"
-              .formatted(sources, input.revisions().size()));
+      throw invalid(Text.of("argocd.revision-count", shown, sources, input.revisions().size()));
     }
     boolean other =
         !several
@@ -142,10 +140,7 @@ public record SyncApplicationHandler(KubernetesClients clients, InstantSource cl
             && application.sources().stream()
                 .noneMatch(source -> Tree.text(source, "targetRevision").equals(input.revision()));
     if ((other || !input.revisions().isEmpty()) && !input.dryRun() && application.syncsByItself()) {
-      throw invalid(
-          input,
-          "syncs by itself and would leave the revision asked for at once; pause that before with"
-              + " argocd.pause-autosync");
+      throw invalid(Text.of("argocd.would-leave", shown));
     }
   }
 
@@ -153,16 +148,12 @@ public record SyncApplicationHandler(KubernetesClients clients, InstantSource cl
     String[] parts = written.split(":", 3);
     if (parts.length != 3 || parts[1].isEmpty() || parts[2].isEmpty()) {
       throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "\"resources\" has \"%s\", expected group:Kind:name, such as \"apps:Deployment:api\""
-              .formatted(AnswerLimits.text(written)));
+          RunbookError.INPUT_INVALID, Text.of("argocd.bad-resource", AnswerLimits.text(written)));
     }
     return Map.of("group", parts[0], "kind", parts[1], "name", parts[2]);
   }
 
-  private static RunbookException invalid(Input input, String complaint) {
-    return new RunbookException(
-        RunbookError.TARGET_INVALID,
-        "Application \"%s/%s\" %s".formatted(input.namespace(), input.application(), complaint));
+  private static RunbookException invalid(Text why) {
+    return new RunbookException(RunbookError.TARGET_INVALID, why);
   }
 }

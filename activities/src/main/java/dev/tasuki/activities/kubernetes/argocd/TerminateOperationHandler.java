@@ -34,11 +34,10 @@ public record TerminateOperationHandler(KubernetesClients clients)
             throw new RunbookException(
                 RunbookError.TARGET_CONFLICT,
                 Text.of(
-                        "argocd.not-taken-up",
-                        read.operation(),
-                        input.namespace(),
-                        input.application())
-                    .english());
+                    "argocd.not-taken-up",
+                    read.operation(),
+                    input.namespace(),
+                    input.application()));
           });
     }
     if (read.ended() || read.phase().equals(ArgoApplication.TERMINATING)) {

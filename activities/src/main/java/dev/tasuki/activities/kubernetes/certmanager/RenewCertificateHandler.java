@@ -136,27 +136,23 @@ public record RenewCertificateHandler(KubernetesClients clients, InstantSource c
       if (!isIssuing(now) && failedSince(now, asked)) {
         throw new RunbookException(
             RunbookError.TARGET_INVALID,
-            "cert-manager could not issue Certificate \"%s/%s\": %s; its old one stays"
-                .formatted(
-                    input.namespace(),
-                    input.certificate(),
-                    AnswerLimits.text(issuing(now, "message"))));
+            Text.of(
+                "renewal.failed",
+                input.namespace(),
+                input.certificate(),
+                AnswerLimits.text(issuing(now, "message"))));
       }
-      String stands =
-          "Certificate %s/%s: %s"
-              .formatted(
-                  input.namespace(),
-                  input.certificate(),
-                  isIssuing(now)
-                      ? AnswerLimits.text(issuing(now, "message"))
-                      : "waits for cert-manager");
+      Text state =
+          isIssuing(now)
+              ? Text.literal(AnswerLimits.text(issuing(now, "message")))
+              : Text.of("waits-cert-manager");
+      Text stands = Text.of("certificate", input.namespace() + "/" + input.certificate(), state);
       if (clock.instant().isAfter(until)) {
         throw new RunbookException(
             RunbookError.OUTCOME_UNKNOWN,
-            "%s, after %d s; cert-manager may still issue it"
-                .formatted(stands, input.within().toSeconds()));
+            Text.of("renewal.late", stands, input.within().toSeconds()));
       }
-      attempt.progress(Map.of("line", stands));
+      attempt.progress(Map.of("line", stands.english()));
       attempt.pause(BETWEEN_LOOKS);
     }
   }

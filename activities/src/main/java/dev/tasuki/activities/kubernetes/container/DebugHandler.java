@@ -72,9 +72,7 @@ public record DebugHandler(KubernetesClients clients, PodWorks works)
   private PodWork.Image image(Input input) {
     PodWork.Image image = works.image(input.image(), input.namespace());
     if (!image.debug()) {
-      throw PodWorks.refused(
-          "tasuki.yml does not let image \"%s\" be put into pods that run; it has no \"debug: true\""
-              .formatted(input.image()));
+      throw PodWorks.refused(Text.of("debug.not-allowed", input.image()));
     }
     return image;
   }
@@ -103,8 +101,7 @@ public record DebugHandler(KubernetesClients clients, PodWorks works)
                 found.get().getTargetContainerName(), wanted.getTargetContainerName()))) {
       throw new RunbookException(
           RunbookError.TARGET_CONFLICT,
-          "pod \"%s\" has a container \"%s\" already that is made of something else; nothing was added"
-              .formatted(pod.getMetadata().getName(), wanted.getName()));
+          Text.of("debug.name-taken", pod.getMetadata().getName(), wanted.getName()));
     }
     return found.isPresent();
   }

@@ -74,9 +74,7 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
   private List<String> argv(Input input) {
     PodWork.Command command = works.command(input.command(), input.args(), input.namespace());
     if (input.again().equals(Exec.SAFE) && !command.safe()) {
-      throw PodWorks.refused(
-          "tasuki.yml does not call command \"%s\" safe; write \"again: never\""
-              .formatted(input.command()));
+      throw PodWorks.refused(Text.of("command.not-safe", input.command()));
     }
     return command.with(input.args());
   }
@@ -94,8 +92,7 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
     try {
       while (!exec.ended().isDone()) {
         if (clock.instant().isAfter(until)) {
-          throw unknown(
-              "did not end within %d s and may go on".formatted(input.within().toSeconds()));
+          throw unknown(Text.of("command.timeout", input.within().toSeconds()));
         }
         waitABit(attempt);
       }
@@ -106,12 +103,16 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
     if (ended.neverBegan()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "the command did not run: the container has no program \"%s\" (%s)"
-              .formatted(argv.getFirst(), FlatFields.text(ended.reason(), FlatFields.TEXT)));
+          Text.of(
+              "command.no-program",
+              argv.getFirst(),
+              FlatFields.text(ended.reason(), FlatFields.TEXT)));
     }
     if (!ended.known() || ended.exitCode() < 0) {
-      throw unknown(
-          "ended without an exit code: " + FlatFields.text(ended.reason(), FlatFields.TEXT));
+      // The reason may be the server's or Tasuki's own, so it has no key.
+      String reason = FlatFields.text(ended.reason(), FlatFields.TEXT);
+      throw new RunbookException(
+          RunbookError.OUTCOME_UNKNOWN, Text.of("command.no-exit-code", reason).english());
     }
     return ended;
   }
@@ -122,14 +123,12 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
     } catch (RunbookException e) {
       // The command is under way: that nobody waits for it any more does not take it back.
       throw new RunbookException(
-          RunbookError.OUTCOME_UNKNOWN,
-          "the command was under way, and is not waited for any more: " + e.getMessage(),
-          e);
+          RunbookError.OUTCOME_UNKNOWN, Text.of("command.abandoned", e.text()), e);
     }
   }
 
-  private static RunbookException unknown(String what) {
-    return new RunbookException(RunbookError.OUTCOME_UNKNOWN, "the command " + what);
+  private static RunbookException unknown(Text what) {
+    return new RunbookException(RunbookError.OUTCOME_UNKNOWN, what);
   }
 
   /** The connection, once the server has agreed to it; its refusal in the client's own words. */
@@ -138,10 +137,10 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
       return asked.get(most.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw unknown("was asked for when this worker was stopped");
+      throw unknown(Text.of("command.stopped"));
     } catch (TimeoutException e) {
       var _ = asked.thenAccept(late -> late.sendClose(GOING_AWAY, ""));
-      throw unknown("was asked for, and no answer came within " + most.toSeconds() + " s");
+      throw unknown(Text.of("command.unanswered", most.toSeconds()));
     } catch (ExecutionException e) {
       for (Throwable cause = e; cause != null; cause = cause.getCause()) {
         if (cause instanceof WebSocketHandshakeException refused) {
@@ -160,9 +159,7 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
             .filter(pod -> !pod.getMetadata().getUid().equals(container.uid()))
             .isPresent();
     if (another) {
-      throw unknown(
-          "ran while another pod took the name \"%s\"; it ran in one of the two"
-              .formatted(input.pod()));
+      throw unknown(Text.of("command.pod-replaced", input.pod()));
     }
   }
 

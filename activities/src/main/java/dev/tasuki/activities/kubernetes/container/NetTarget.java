@@ -5,6 +5,7 @@ import com.google.re2j.Pattern;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -63,10 +64,7 @@ record NetTarget(String text, List<String> argv) {
               text));
     }
     throw new RunbookException(
-        RunbookError.INPUT_INVALID,
-        ("\"%s\" is nothing that can be reached; write dns://NAME, tcp://HOST:PORT, tls://HOST:PORT,"
-                + " or an http or https URL without query, in lower case up to its path")
-            .formatted(AnswerLimits.text(text)));
+        RunbookError.INPUT_INVALID, Text.of("net.bad-target", AnswerLimits.text(text)));
   }
 
   /** A name is sent and has to be the certificate's; an address is not sent as a name. */

@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.kubernetes.PodLogs.Output;
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EphemeralContainer;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -59,9 +60,7 @@ public record PodLogsHandler(KubernetesClients clients, PodWorks works)
 
   private List<Log> logs(KubernetesClient client, Input input) {
     if (input.pod().isEmpty() && input.selector().isEmpty()) {
-      throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "kubernetes.logs is to read the logs of nobody; write \"pod\" or \"selector\"");
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("logs.no-pod"));
     }
     List<Pod> pods =
         Listing.all(
@@ -72,11 +71,11 @@ public record PodLogsHandler(KubernetesClients clients, PodWorks works)
     if (!input.pod().isEmpty() && pods.isEmpty()) {
       throw new RunbookException(
           RunbookError.TARGET_NOT_FOUND,
-          "namespace \"%s\" has no pod \"%s\"%s"
-              .formatted(
-                  input.namespace(),
-                  input.pod(),
-                  input.selector().isEmpty() ? "" : " that fits \"selector\""));
+          Text.of(
+              "logs.not-found",
+              input.namespace(),
+              input.pod(),
+              Text.unkeyed(input.selector().isEmpty() ? "" : " that fits \"selector\"")));
     }
     return pods.stream()
         .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))

@@ -8,6 +8,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
+import dev.tasuki.values.message.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
@@ -57,34 +58,33 @@ public record PodWorks(PodWork allowed, Optional<PayloadStore> store) {
       throw notIn("command", name, namespace, command.namespaces());
     }
     if (!command.fits(args)) {
-      throw refused(
-          "the arguments %s do not fit what tasuki.yml allows of command \"%s\": %s"
-              .formatted(args, name, command.patterns()));
+      throw refused(Text.of("command.arguments", args, name, command.patterns()));
     }
     return command;
   }
 
   private static RunbookException unknown(String what, String name, Collection<String> known) {
     return refused(
-        "tasuki.yml of this worker lists no %s \"%s\" under pods; it lists: %s"
-            .formatted(what, name, known.isEmpty() ? "none" : String.join(", ", known)));
+        Text.of(
+            "pod.unlisted",
+            what,
+            name,
+            known.isEmpty() ? Text.of("fact.none") : String.join(", ", known)));
   }
 
   private static RunbookException notIn(
       String what, String name, String namespace, List<String> namespaces) {
     return refused(
-        "tasuki.yml does not let %s \"%s\" run in namespace \"%s\"; it may in: %s"
-            .formatted(
-                what,
-                name,
-                namespace,
-                namespaces.isEmpty()
-                    ? "all but those of Kubernetes itself"
-                    : String.join(", ", namespaces)));
+        Text.of(
+            "pod.namespace",
+            what,
+            name,
+            namespace,
+            namespaces.isEmpty() ? Text.of("all-but-those") : String.join(", ", namespaces)));
   }
 
-  static RunbookException refused(String why) {
-    return new RunbookException(RunbookError.NOT_LISTED, why + "; nothing was run");
+  static RunbookException refused(Text why) {
+    return new RunbookException(RunbookError.NOT_LISTED, Text.of("pod.nothing-run", why));
   }
 
   /**

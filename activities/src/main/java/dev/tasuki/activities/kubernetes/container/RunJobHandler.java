@@ -79,11 +79,13 @@ public record RunJobHandler(KubernetesClients clients, PodWorks works, InstantSo
     PodWork.Image image = works.image(input.image(), input.namespace());
     if (!input.serviceAccount().isEmpty() && !image.as(input.serviceAccount())) {
       throw PodWorks.refused(
-          "tasuki.yml does not let image \"%s\" run as service account \"%s\"; it may as: %s"
-              .formatted(
-                  input.image(),
-                  input.serviceAccount(),
-                  image.accounts().isEmpty() ? "none" : String.join(", ", image.accounts())));
+          Text.of(
+              "job.account-unlisted",
+              input.image(),
+              input.serviceAccount(),
+              image.accounts().isEmpty()
+                  ? Text.of("fact.none")
+                  : String.join(", ", image.accounts())));
     }
     return image;
   }

@@ -7,6 +7,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
@@ -39,21 +40,19 @@ record RunningContainer(Pod pod, String uid, String container) {
                 () ->
                     new RunbookException(
                         RunbookError.TARGET_NOT_FOUND,
-                        "cluster \"%s\" has no pod \"%s/%s\""
-                            .formatted(call.target().name(), namespace, name)));
+                        Text.of("pod.not-found", call.target().name(), namespace, name)));
     ProtectedObjects.check(
         clients, call, action, ObjectPlace.of(Kind.POD, namespace, name), Optional.of(pod));
     List<String> all = pod.getSpec().getContainers().stream().map(Container::getName).toList();
     String which = container.isEmpty() && all.size() == 1 ? all.getFirst() : container;
     if (!all.contains(which)) {
       throw invalid(
-          "pod \"%s/%s\" has the containers %s; say which of them is meant, not \"%s\""
-              .formatted(namespace, name, String.join(", ", all), container));
+          Text.of("container.ambiguous", namespace, name, String.join(", ", all), container));
     }
     if (!Containers.runs(pod, which)) {
       throw invalid(
-          "container \"%s\" of pod \"%s/%s\" does not run (%s)"
-              .formatted(which, namespace, name, Containers.state(pod)));
+          Text.of(
+              "container.stopped", which, namespace, name, Text.unkeyed(Containers.state(pod))));
     }
     return new RunningContainer(pod, pod.getMetadata().getUid(), which);
   }
@@ -65,7 +64,7 @@ record RunningContainer(Pod pod, String uid, String container) {
         clients.reading(call).pods().inNamespace(namespace).withName(name).get());
   }
 
-  private static RunbookException invalid(String why) {
-    return new RunbookException(RunbookError.TARGET_INVALID, why + "; nothing was run");
+  private static RunbookException invalid(Text why) {
+    return new RunbookException(RunbookError.TARGET_INVALID, Text.of("pod.nothing-run", why));
   }
 }

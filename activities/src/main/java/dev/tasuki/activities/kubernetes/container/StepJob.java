@@ -145,25 +145,20 @@ final class StepJob {
   }
 
   private void refuseOther(Job found) {
-    String other = different(found);
+    Text other = different(found);
     if (!other.isEmpty()) {
       throw new RunbookException(
-          RunbookError.TARGET_CONFLICT,
-          "%s is there already and %s; see to it, delete it if nobody needs it, and try again"
-              .formatted(shown(), other));
+          RunbookError.TARGET_CONFLICT, Text.of("job.name-taken", shown(), other));
     }
   }
 
-  private String different(Job found) {
+  private Text different(Job found) {
     Map<String, String> theirs = found.getMetadata().getAnnotations();
     if (theirs == null || !attempt.call().made(theirs.getOrDefault(TOKEN, ""))) {
-      return "was not made by this step";
+      return Text.of("not-made-by");
     }
     String digest = job.getMetadata().getAnnotations().getOrDefault(DIGEST, "");
-    return digest.equals(theirs.get(DIGEST))
-        ? ""
-        : "was made by this step of something else than it would be now (its image, arguments or"
-            + " times changed)";
+    return digest.equals(theirs.get(DIGEST)) ? Text.EMPTY : Text.of("made-by-step");
   }
 
   private Optional<Job> read() {
@@ -203,11 +198,7 @@ final class StepJob {
           read()
               .filter(
                   found -> found.getMetadata().getUid().equals(begun.job().getMetadata().getUid()))
-              .orElseThrow(
-                  () ->
-                      unknown(
-                          "%s was deleted before its end was seen; look in its own target whether"
-                              + " it did its work"));
+              .orElseThrow(() -> unknown(Text.of("job.deleted", shown())));
       Optional<JobCondition> ended = condition(now);
       List<Pod> pods = pods(now);
       if (ended.isPresent()) {
@@ -228,7 +219,7 @@ final class StepJob {
                           shown(),
                           pods.isEmpty() ? "has no pod yet" : Containers.state(pods.getFirst())))));
       if (clock.instant().isAfter(until)) {
-        throw unknown("%s has not ended long after its time; it was left as it is");
+        throw unknown(Text.of("job.overdue", shown()));
       }
       waitABit();
     }
@@ -239,16 +230,12 @@ final class StepJob {
     try {
       attempt.pause(BETWEEN_LOOKS);
     } catch (RunbookException e) {
-      throw new RunbookException(
-          e.error(),
-          "%s goes on by itself until it ends or its time is over; delete it if it must not: %s"
-              .formatted(shown(), e.getMessage()),
-          e);
+      throw new RunbookException(e.error(), Text.of("job.goes-on", shown(), e.text()), e);
     }
   }
 
-  private RunbookException unknown(String what) {
-    return new RunbookException(RunbookError.OUTCOME_UNKNOWN, what.formatted(shown()));
+  private RunbookException unknown(Text what) {
+    return new RunbookException(RunbookError.OUTCOME_UNKNOWN, what);
   }
 
   private static Optional<JobCondition> condition(Job job) {

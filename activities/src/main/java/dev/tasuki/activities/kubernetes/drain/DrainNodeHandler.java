@@ -2,6 +2,7 @@ package dev.tasuki.activities.kubernetes.drain;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.node.Nodes;
+import dev.tasuki.activities.kubernetes.object.Effects;
 import dev.tasuki.activities.kubernetes.view.NodeFields;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
@@ -45,7 +46,7 @@ public record DrainNodeHandler(KubernetesClients clients, InstantSource clock)
   private static void refuseUncordoned(Input input, Node node) {
     if (!NodeFields.unschedulable(node)) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID, Text.of("drain.uncordoned", input.node()).english());
+          RunbookError.TARGET_INVALID, Text.of("drain.uncordoned", input.node()));
     }
   }
 
@@ -59,14 +60,9 @@ public record DrainNodeHandler(KubernetesClients clients, InstantSource clock)
   private PodFilters.Sorted sort(KubernetesClient client, Input input, List<Pod> pods) {
     PodFilters.Sorted sorted = new PodFilters(client, input, clock.instant()).sort(pods);
     if (!sorted.forbidden().isEmpty()) {
-      int more = sorted.forbidden().size() - SHOWN_COMPLAINTS;
+      Text why = Text.join("; ", Effects.first(SHOWN_COMPLAINTS, sorted.forbidden()));
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "node \"%s\" cannot be drained as asked, and nothing was evicted: %s%s"
-              .formatted(
-                  input.node(),
-                  String.join("; ", sorted.forbidden().stream().limit(SHOWN_COMPLAINTS).toList()),
-                  more > 0 ? "; and %d more".formatted(more) : ""));
+          RunbookError.TARGET_INVALID, Text.of("drain.refused", input.node(), why));
     }
     return sorted;
   }

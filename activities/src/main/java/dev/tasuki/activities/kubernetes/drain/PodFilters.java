@@ -46,7 +46,7 @@ final class PodFilters {
       List<Pod> evict,
       List<Skipped> leave,
       List<Text> whyLeft,
-      List<String> forbidden,
+      List<Text> forbidden,
       List<String> lostForGood,
       List<String> localDataLost) {}
 
@@ -55,7 +55,7 @@ final class PodFilters {
 
     record Leave(Text reason) implements Verdict {}
 
-    record Forbid(String reason) implements Verdict {}
+    record Forbid(Text reason) implements Verdict {}
   }
 
   Sorted sort(List<Pod> pods) {
@@ -83,8 +83,7 @@ final class PodFilters {
           sorted.leave().add(new Skipped(named.getNamespace(), named.getName(), reason.english()));
           sorted.whyLeft().add(reason);
         }
-        case Verdict.Forbid forbid ->
-            sorted.forbidden().add(PodFields.nameOf(pod) + " " + forbid.reason());
+        case Verdict.Forbid forbid -> sorted.forbidden().add(forbid.reason());
       }
     }
     return sorted;
@@ -107,9 +106,7 @@ final class PodFilters {
         return new Verdict.Leave(Text.of("drain.daemonset", name));
       }
       if (!input.force()) {
-        return new Verdict.Forbid(
-            "belongs to DaemonSet %s, which does not exist; it needs \"force: true\""
-                .formatted(name));
+        return new Verdict.Forbid(Text.of("drain.no-daemonset", PodFields.nameOf(pod), name));
       }
     }
     if (pod.getMetadata().getAnnotations() != null
@@ -118,13 +115,11 @@ final class PodFilters {
     }
     boolean localData = hasEmptyDir(pod) && !PodFields.finished(pod);
     if (localData && !input.deleteEmptyDir()) {
-      return new Verdict.Forbid(
-          "has an emptyDir volume, whose data would be lost; it needs \"deleteEmptyDir: true\"");
+      return new Verdict.Forbid(Text.of("drain.has-emptydir", PodFields.nameOf(pod)));
     }
     boolean uncontrolled = controller.isEmpty() && !PodFields.finished(pod);
     if (uncontrolled && !input.force()) {
-      return new Verdict.Forbid(
-          "has no controller and would not be made again; it needs \"force: true\"");
+      return new Verdict.Forbid(Text.of("drain.no-controller", PodFields.nameOf(pod)));
     }
     return new Verdict.Evict(uncontrolled || (ofDaemonSet && !PodFields.finished(pod)), localData);
   }

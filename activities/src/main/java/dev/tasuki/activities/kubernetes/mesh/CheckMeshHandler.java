@@ -56,9 +56,7 @@ public record CheckMeshHandler(ToolJob tool) implements PreparingHandler<Input, 
       case "linkerd" ->
           List.of("check", "--proxy", "--namespace", input.meshed(), "--output", "json");
       case String other ->
-          throw new RunbookException(
-              RunbookError.INPUT_INVALID,
-              "mesh.check knows no mesh \"%s\"; write istio or linkerd".formatted(other));
+          throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("mesh.unknown", other));
     };
   }
 

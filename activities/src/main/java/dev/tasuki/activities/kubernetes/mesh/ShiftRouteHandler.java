@@ -104,8 +104,7 @@ public record ShiftRouteHandler(KubernetesClients clients) implements ObjectHand
     if (!paired) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "no rule of %s has the two destinations \"%s\" and \"%s\"; mesh.route lists them"
-              .formatted(input.route(), input.from(), input.to()));
+          Text.of("route.no-pair", input.route(), input.from(), input.to()));
     }
     return wanted;
   }
@@ -120,7 +119,6 @@ public record ShiftRouteHandler(KubernetesClients clients) implements ObjectHand
   private static RunbookException edited(Input input, List<Long> present) {
     return new RunbookException(
         RunbookError.TARGET_INVALID,
-        "somebody changed the weights of %s from %s to %s; read the route again"
-            .formatted(input.route(), input.weights(), present));
+        Text.of("route.edited", input.route(), input.weights(), present));
   }
 }

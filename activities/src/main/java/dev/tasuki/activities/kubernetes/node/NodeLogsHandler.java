@@ -89,7 +89,7 @@ public record NodeLogsHandler(KubernetesClients clients, Uploads uploads, Instan
       Optional<GenericKubernetesResource> now =
           place.find().filter(there -> there.getMetadata().getUid().equals(uid));
       if (now.isEmpty()) {
-        throw unknown(input, "somebody took the NodeDiagnostic away before its end was seen");
+        throw unknown(input, Text.of("node.logs.deleted"));
       }
       SortedMap<String, Object> end = Tree.map(capture(now.get()), "state", "completed");
       if (!end.isEmpty()) {
@@ -102,10 +102,7 @@ public record NodeLogsHandler(KubernetesClients clients, Uploads uploads, Instan
             uid);
       }
       if (clock.instant().isAfter(until)) {
-        throw unknown(
-            input,
-            "the agent has not ended after %d s, and may still"
-                .formatted(input.within().toSeconds()));
+        throw unknown(input, Text.of("node.logs.late", input.within().toSeconds()));
       }
       boolean running = !Tree.map(capture(now.get()), "state", "running").isEmpty();
       attempt.progress(
@@ -117,9 +114,9 @@ public record NodeLogsHandler(KubernetesClients clients, Uploads uploads, Instan
     }
   }
 
-  private static RunbookException unknown(Input input, String why) {
+  private static RunbookException unknown(Input input, Text why) {
     return new RunbookException(
-        RunbookError.OUTCOME_UNKNOWN, "logs of node \"%s\": %s".formatted(input.node(), why));
+        RunbookError.OUTCOME_UNKNOWN, Text.of("node.logs.state", "\"" + input.node() + "\"", why));
   }
 
   private OneObject place(Input input, Attempt attempt) {
@@ -134,7 +131,7 @@ public record NodeLogsHandler(KubernetesClients clients, Uploads uploads, Instan
     boolean ended = Tree.at(capture(found), "state", "completed").isPresent();
     if (!ended && !ours(found, attempt)) {
       throw new RunbookException(
-          RunbookError.TARGET_CONFLICT, Text.of("node.logs.busy", input.node()).english());
+          RunbookError.TARGET_CONFLICT, Text.of("node.logs.busy", input.node()));
     }
   }
 

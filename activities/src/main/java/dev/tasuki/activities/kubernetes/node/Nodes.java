@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
 import java.util.Optional;
@@ -38,8 +39,7 @@ public final class Nodes {
 
   private static RunbookException notFound(ActionCall call, String name) {
     return new RunbookException(
-        RunbookError.TARGET_NOT_FOUND,
-        "cluster \"%s\" has no node \"%s\"".formatted(call.target().name(), name));
+        RunbookError.TARGET_NOT_FOUND, Text.of("node.not-found", call.target().name(), name));
   }
 
   /**

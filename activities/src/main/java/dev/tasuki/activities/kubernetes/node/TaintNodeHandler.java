@@ -74,8 +74,7 @@ public record TaintNodeHandler(KubernetesClients clients) implements ObjectHandl
     if (value.isPresent() && !value.get().equals(input.value())) {
       throw new RunbookException(
           RunbookError.TARGET_CONFLICT,
-          "node \"%s\" has the taint %s with the value \"%s\", not \"%s\"; nothing was changed"
-              .formatted(input.node(), input.key(), value.get(), input.value()));
+          Text.of("node-taint-with", input.node(), input.key(), value.get(), input.value()));
     }
     return value.isPresent();
   }
@@ -83,16 +82,14 @@ public record TaintNodeHandler(KubernetesClients clients) implements ObjectHandl
   private static void refuseKubernetesOwn(Input input) {
     if (input.key().startsWith(KUBERNETES_OWN) && !input.key().equals(OUT_OF_SERVICE)) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "Kubernetes itself sets and takes away \"%s\"; of these only %s may be set by users"
-              .formatted(input.key(), OUT_OF_SERVICE));
+          RunbookError.TARGET_INVALID, Text.of("taint.reserved", input.key(), OUT_OF_SERVICE));
     }
   }
 
   private static void refuseReady(Input input, GenericKubernetesResource node) {
     if (input.key().equals(OUT_OF_SERVICE) && NodeFields.ready(node)) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID, Text.of("taint.node-ready", input.node()).english());
+          RunbookError.TARGET_INVALID, Text.of("taint.node-ready", input.node()));
     }
   }
 

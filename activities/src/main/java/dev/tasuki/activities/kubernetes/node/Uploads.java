@@ -3,6 +3,7 @@ package dev.tasuki.activities.kubernetes.node;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
+import dev.tasuki.values.message.Text;
 
 /** Lets somebody else store one object, for a short time. */
 @FunctionalInterface
@@ -11,8 +12,7 @@ public interface Uploads {
   Uploads NONE =
       (target, _, _) -> {
         throw new RunbookException(
-            RunbookError.TARGET_UNCONFIGURED,
-            "nothing here signs uploads for \"%s\"".formatted(target.name()));
+            RunbookError.TARGET_UNCONFIGURED, Text.of("upload.no-signer", target.name()));
       };
 
   /**

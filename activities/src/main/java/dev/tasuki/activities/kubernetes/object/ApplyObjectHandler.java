@@ -79,11 +79,7 @@ public record ApplyObjectHandler(KubernetesClients clients)
         effects,
         () -> {
           if (!plan.taken().isEmpty() && attempt.call().approvedFacts().isEmpty()) {
-            throw conflict(
-                input,
-                plan.taken(),
-                "\"force\" takes fields over only under a gate, which shows which; put the step"
-                    + " under one");
+            throw conflict(input, plan.taken(), Text.of("apply.needs-gate"));
           }
           attempt.progress(
               Map.of(
@@ -164,15 +160,10 @@ public record ApplyObjectHandler(KubernetesClients clients)
         throw e;
       }
       if (!input.force()) {
-        throw conflict(
-            input,
-            taken,
-            "have its owner change it, leave the field out, or write \"force: true\" to take it"
-                + " over");
+        throw conflict(input, taken, Text.of("apply.use-force"));
       }
       if (taken.size() > MOST_TAKEN) {
-        throw conflict(
-            input, taken, "it is more than the %d that a gate can show".formatted(MOST_TAKEN));
+        throw conflict(input, taken, Text.of("apply.too-many", MOST_TAKEN));
       }
       then = object.rehearseApply(manifest, true);
     }
@@ -201,14 +192,14 @@ public record ApplyObjectHandler(KubernetesClients clients)
     return manifest;
   }
 
-  private RunbookException conflict(Input input, List<Ownership> owned, String hint) {
+  private RunbookException conflict(Input input, List<Ownership> owned, Text hint) {
     return new RunbookException(
         RunbookError.TARGET_CONFLICT,
-        "%s sets fields of %s that other managers own: %s; nothing was changed: %s"
-            .formatted(
-                contract().name(),
-                place(input).shown(),
-                String.join(", ", ShortList.of(owned.stream().map(Ownership::owned).toList(), 10)),
-                hint));
+        Text.of(
+            "apply.conflict",
+            contract().name(),
+            place(input).shown(),
+            String.join(", ", ShortList.of(owned.stream().map(Ownership::owned).toList(), 10)),
+            hint));
   }
 }

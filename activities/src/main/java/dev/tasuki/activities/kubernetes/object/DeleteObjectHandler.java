@@ -164,8 +164,7 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
   private RunbookException another(Input input, String uid) {
     return new RunbookException(
         RunbookError.TARGET_CONFLICT,
-        "%s has UID \"%s\", not \"%s\": another object has taken its name; nothing was deleted"
-            .formatted(place(input).shown(), uid, input.uid()));
+        Text.of("delete.replaced", place(input).shown(), uid, input.uid()));
   }
 
   private void refuseUnexpected(Input input, GenericKubernetesResource there) {
@@ -179,8 +178,7 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
     if (!unexpected.isEmpty()) {
       throw new RunbookException(
           RunbookError.TARGET_CONFLICT,
-          Text.of("delete.finalizers", place(input).shown(), String.join(", ", unexpected))
-              .english());
+          Text.of("delete.finalizers", place(input).shown(), String.join(", ", unexpected)));
     }
   }
 

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 
@@ -38,8 +39,8 @@ public record GetObjectHandler(KubernetesClients clients)
                 () ->
                     new RunbookException(
                         RunbookError.TARGET_NOT_FOUND,
-                        "cluster \"%s\" has no %s"
-                            .formatted(attempt.call().target().name(), place.shown())));
+                        Text.of(
+                            "object.not-found", attempt.call().target().name(), place.shown())));
     return known
         .map(kind -> FlatObjects.of(client, kind, object, key -> true))
         .orElseGet(() -> FlatObjects.custom(place.apiVersion(), place.kind(), object));

@@ -2,6 +2,7 @@ package dev.tasuki.activities.kubernetes.object;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -24,25 +25,21 @@ final class GivenFields {
   static void check(String action, String input, Map<String, Object> fields) {
     for (String key : fields.keySet()) {
       if (BY_INPUTS.contains(key)) {
-        throw invalid(
-            action, input, "has \"" + key + "\"", "say it by the input of that name alone");
+        throw invalid(action, input, Text.of("fields.key", key), Text.of("fields.own-input"));
       }
     }
     if (fields.get("metadata") instanceof Map<?, ?> metadata) {
       for (Object key : metadata.keySet()) {
         if (!METADATA.contains(String.valueOf(key))) {
           throw invalid(
-              action,
-              input,
-              "has \"metadata." + key + "\"",
-              "of metadata only labels, annotations and ownerReferences can be set");
+              action, input, Text.of("fields.metadata", key), Text.of("fields.metadata-allowed"));
         }
       }
     } else if (fields.containsKey("metadata")) {
-      throw invalid(action, input, "has a metadata that is no mapping", "write a mapping");
+      throw invalid(action, input, Text.of("fields.no-mapping"), Text.of("fields.write-mapping"));
     }
     if (fields.get("spec") instanceof Map<?, ?> spec && spec.containsKey("finalizers")) {
-      throw invalid(action, input, "has \"spec.finalizers\"", "finalizers are never stripped");
+      throw invalid(action, input, Text.of("fields.finalizers"), Text.of("fields.keep-finalizers"));
     }
     withoutNull(action, input, "", fields);
   }
@@ -63,7 +60,7 @@ final class GivenFields {
             String at = path.isEmpty() ? String.valueOf(key) : path + "." + key;
             if (inner == null) {
               throw invalid(
-                  action, input, "has no value for \"" + at + "\"", "fields cannot be removed");
+                  action, input, Text.of("fields.null", at), Text.of("fields.no-removal"));
             }
             withoutNull(action, input, at, inner);
           });
@@ -77,9 +74,8 @@ final class GivenFields {
     }
   }
 
-  private static RunbookException invalid(String action, String input, String what, String hint) {
+  private static RunbookException invalid(String action, String input, Text what, Text hint) {
     return new RunbookException(
-        RunbookError.INPUT_INVALID,
-        "%s cannot be called: its input \"%s\" %s; %s".formatted(action, input, what, hint));
+        RunbookError.INPUT_INVALID, Text.of("fields.invalid", action, input, what, hint));
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.activities.kubernetes.object;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 
 /** Kinds by their names in inputs. */
 public final class Kinds {
@@ -18,9 +19,6 @@ public final class Kinds {
   }
 
   static RunbookException unknown(String action, String word) {
-    return new RunbookException(
-        RunbookError.INPUT_INVALID,
-        "%s knows no kind \"%s\"; a custom resource needs its \"apiVersion\""
-            .formatted(action, word));
+    return new RunbookException(RunbookError.INPUT_INVALID, Text.of("kind.unknown", action, word));
   }
 }

@@ -14,6 +14,7 @@ import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Comparator;
 import java.util.List;
@@ -61,9 +62,7 @@ public record ListObjectsHandler(KubernetesClients clients)
               if (kept.addAndGet(Json.write(custom).length()) > KEPT_CHARACTERS) {
                 throw new RunbookException(
                     RunbookError.TARGET_INVALID,
-                    "the %s objects are larger than %d MiB together; narrow the list by namespace,"
-                            .formatted(input.kind(), KEPT_CHARACTERS / (1024 * 1024))
-                        + " selector or fields");
+                    Text.of("list.too-large", input.kind(), KEPT_CHARACTERS / (1024 * 1024)));
               }
               return custom;
             });

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.util.Map;
@@ -59,15 +60,11 @@ public record ObjectPlace(String apiVersion, String kind, String namespace, Stri
     ResourceDefinitionContext found = ApiPaths.definition(client, apiVersion, kind);
     if (found.isNamespaceScoped() && namespace.isEmpty()) {
       throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "a %s stands in a namespace, and none is given for \"%s\"; say which"
-              .formatted(kind, name));
+          RunbookError.INPUT_INVALID, Text.of("object.needs-namespace", kind, name));
     }
     if (!found.isNamespaceScoped() && !namespace.isEmpty()) {
       throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "a %s stands in no namespace, and \"%s\" is given for \"%s\"; leave it out"
-              .formatted(kind, namespace, name));
+          RunbookError.INPUT_INVALID, Text.of("object.no-namespace", kind, namespace, name));
     }
     return found;
   }

@@ -6,6 +6,7 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -120,7 +121,7 @@ public final class OneObject {
   private RunbookException notFound() {
     return new RunbookException(
         RunbookError.TARGET_NOT_FOUND,
-        "cluster \"%s\" has no %s".formatted(attempt.call().target().name(), place.shown()));
+        Text.of("object.not-found", attempt.call().target().name(), place.shown()));
   }
 
   /**

@@ -79,9 +79,7 @@ public record PatchObjectHandler(KubernetesClients clients)
     String uid = found.getMetadata().getUid();
     if (!input.uid().isEmpty() && !input.uid().equals(uid)) {
       throw new RunbookException(
-          RunbookError.TARGET_CONFLICT,
-          "%s has UID \"%s\", not \"%s\": another object has taken its name; nothing was changed"
-              .formatted(place.shown(), uid, input.uid()));
+          RunbookError.TARGET_CONFLICT, Text.of("patch.replaced", place.shown(), uid, input.uid()));
     }
     GenericKubernetesResource before =
         input.subresource().isEmpty() ? found : object.get(input.subresource());

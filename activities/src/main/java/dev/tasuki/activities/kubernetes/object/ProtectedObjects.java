@@ -51,13 +51,12 @@ public final class ProtectedObjects {
       throw new RunbookException(
           RunbookError.TARGET_UNTOUCHABLE,
           Text.of(
-                  "object.protected",
-                  action,
-                  place.shown(),
-                  String.join(", ", missing),
-                  cluster,
-                  String.join(", ", missing))
-              .english());
+              "object.protected",
+              action,
+              place.shown(),
+              String.join(", ", missing),
+              cluster,
+              String.join(", ", missing)));
     }
   }
 

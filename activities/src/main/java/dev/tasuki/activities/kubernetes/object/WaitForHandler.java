@@ -46,21 +46,23 @@ public record WaitForHandler(KubernetesClients clients, InstantSource clock)
       if (since.filter(first -> !first.plus(input.stableFor()).isAfter(now)).isPresent()) {
         return output(read, Duration.between(began, now));
       }
-      String stands =
-          "%s: %s is \"%s\", waited for is \"%s\""
-              .formatted(place(input).shown(), what(input), AnswerLimits.text(is), wanted);
+      Text stands =
+          Text.of(
+              "wait.state",
+              place(input).shown(),
+              Text.unkeyed(what(input)),
+              AnswerLimits.text(is),
+              wanted);
       if (!now.isBefore(until)) {
+        Text last =
+            since.isPresent()
+                ? Text.of("not-yet-for", stands, input.stableFor().toSeconds())
+                : stands;
         throw new RunbookException(
-            RunbookError.STEP_LATE,
-            "%s%s, after %d s; look at it, or wait longer by \"within\""
-                .formatted(
-                    stands,
-                    since.isPresent()
-                        ? ", not yet for " + input.stableFor().toSeconds() + " s"
-                        : "",
-                    input.within().toSeconds()));
+            RunbookError.STEP_LATE, Text.of("wait.late", last, input.within().toSeconds()));
       }
-      attempt.progress(Map.of(BEGAN, began.toString(), "line", AnswerLimits.text(stands)));
+      attempt.progress(
+          Map.of(BEGAN, began.toString(), "line", AnswerLimits.text(stands.english())));
       attempt.pause(BETWEEN_LOOKS);
     }
   }
@@ -90,9 +92,8 @@ public record WaitForHandler(KubernetesClients clients, InstantSource clock)
       throw new RunbookException(
           RunbookError.INPUT_INVALID,
           kind.namespaced()
-              ? "a %s stands in a namespace; say which".formatted(kind.word())
-              : "a %s stands in no namespace, not in \"%s\""
-                  .formatted(kind.word(), input.namespace()));
+              ? Text.of("wait.needs-namespace", kind.word())
+              : Text.of("wait.no-namespace", kind.word(), input.namespace()));
     }
     return ObjectPlace.of(kind, input.namespace(), input.name());
   }
@@ -110,8 +111,8 @@ public record WaitForHandler(KubernetesClients clients, InstantSource clock)
     String shown = place(input).shown();
     throw new RunbookException(
         RunbookError.TARGET_NOT_FOUND,
-        uid.map(other -> Text.of("wait.other-uid", shown, other, input.uid()).english())
-            .orElseGet(() -> Text.of("wait.never-again", shown, input.uid()).english()));
+        uid.map(other -> Text.of("wait.other-uid", shown, other, input.uid()))
+            .orElseGet(() -> Text.of("wait.never-again", shown, input.uid())));
   }
 
   /** What is looked at; exactly one thing. */
@@ -125,9 +126,7 @@ public record WaitForHandler(KubernetesClients clients, InstantSource clock)
             .toList();
     if (asked.size() != 1) {
       throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "kubernetes.wait waits for one thing; write one of condition, field and gone, not %d"
-              .formatted(asked.size()));
+          RunbookError.INPUT_INVALID, Text.of("wait.one-thing", asked.size()));
     }
     return asked.getFirst();
   }

@@ -84,7 +84,7 @@ public record ForceDeletePodHandler(KubernetesClients clients)
     if (machine.filter(NodeFields::ready).isPresent()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          Text.of("pod.may-run", input.namespace(), input.pod(), node).english());
+          Text.of("pod.may-run", input.namespace(), input.pod(), node));
     }
   }
 

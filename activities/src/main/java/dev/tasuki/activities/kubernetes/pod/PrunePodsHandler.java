@@ -89,7 +89,7 @@ public record PrunePodsHandler(KubernetesClients clients, InstantSource clock)
               ASKED,
               key(pod),
               "line",
-              "%d pods deleted; next is %s".formatted(count, pod.getMetadata().getName())));
+              Text.of("prune.progress", count, pod.getMetadata().getName()).english()));
       if (deleted(pod, attempt)) {
         deleted.add(pod.getMetadata().getName());
         count++;
@@ -157,7 +157,7 @@ public record PrunePodsHandler(KubernetesClients clients, InstantSource clock)
     if (ended.size() > PrunePods.MOST) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          Text.of("pods.too-many", input.namespace(), ended.size(), PrunePods.MOST).english());
+          Text.of("pods.too-many", input.namespace(), ended.size(), PrunePods.MOST));
     }
     return ended;
   }

@@ -13,6 +13,7 @@ import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
 import java.util.Locale;
@@ -54,8 +55,7 @@ final class Quarantine {
     for (String name : names) {
       if (!NAME.matcher(name).matches()) {
         throw new RunbookException(
-            RunbookError.INPUT_INVALID,
-            "\"pods\" has \"%s\", which is no name of a pod".formatted(AnswerLimits.text(name)));
+            RunbookError.INPUT_INVALID, Text.of("quarantine.bad-name", AnswerLimits.text(name)));
       }
     }
   }
@@ -131,10 +131,7 @@ final class Quarantine {
   void refuse(GenericKubernetesResource pod) {
     String shown = ObjectPlace.of(Kind.POD, namespace, pod.getMetadata().getName()).shown();
     if (!Metadata.annotation(pod, "kubernetes.io/config.mirror").isEmpty()) {
-      throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "%s is a static pod of its node, whose labels nobody can take; isolate the node"
-              .formatted(shown));
+      throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("quarantine.static", shown));
     }
     label(pod)
         .filter(other -> !other.equals(incident))
@@ -142,8 +139,7 @@ final class Quarantine {
             other -> {
               throw new RunbookException(
                   RunbookError.TARGET_CONFLICT,
-                  "%s is in the quarantine of \"%s\" already"
-                      .formatted(shown, AnswerLimits.text(other)));
+                  Text.of("quarantine.taken", shown, AnswerLimits.text(other)));
             });
   }
 

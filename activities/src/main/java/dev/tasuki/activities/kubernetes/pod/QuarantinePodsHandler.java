@@ -94,7 +94,7 @@ public record QuarantinePodsHandler(KubernetesClients clients)
       changed |=
           now || Metadata.annotation(read.get(), QuarantinePods.OWNER_ANNOTATION).equals(mark);
       attempt.progress(
-          Map.of("line", "%d of %d pods are cut off".formatted(held.size(), there.size())));
+          Map.of("line", Text.of("quarantine.progress", held.size(), there.size()).english()));
     }
     return new Outcome<>(new Output(changed, quarantine.policyName(), held, gone), changed);
   }
@@ -111,8 +111,7 @@ public record QuarantinePodsHandler(KubernetesClients clients)
           }
           if (!pod.get().getMetadata().getUid().equals(uid)) {
             throw new RunbookException(
-                RunbookError.TARGET_CONFLICT,
-                "pod \"%s\" is another one meanwhile; it was not touched".formatted(name));
+                RunbookError.TARGET_CONFLICT, Text.of("quarantine.replaced", name));
           }
           if (quarantine.holds(pod.get())) {
             return false;
@@ -127,8 +126,11 @@ public record QuarantinePodsHandler(KubernetesClients clients)
     if (there.isEmpty()) {
       throw new RunbookException(
           RunbookError.TARGET_NOT_FOUND,
-          "cluster \"%s\" has none of the pods %s in namespace \"%s\""
-              .formatted(attempt.call().target().name(), input.pods(), input.namespace()));
+          Text.of(
+              "quarantine.no-pods",
+              attempt.call().target().name(),
+              input.pods(),
+              input.namespace()));
     }
   }
 

@@ -70,7 +70,8 @@ public record ReleasePodsHandler(KubernetesClients clients)
     for (String name : there.keySet()) {
       if (quarantine.holds(there.get(name)) && !released.contains(name)) {
         released.add(name);
-        attempt.progress(Map.of(RELEASED, released, "line", "pod %s is let out".formatted(name)));
+        attempt.progress(
+            Map.of(RELEASED, released, "line", Text.of("release.progress", name).english()));
       }
       letOut(quarantine, name, attempt);
     }

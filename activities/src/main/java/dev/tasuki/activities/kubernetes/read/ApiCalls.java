@@ -8,6 +8,7 @@ import dev.tasuki.activities.kubernetes.view.ObjectDifferences;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -114,8 +115,7 @@ final class ApiCalls {
     } catch (StreamConstraintsException e) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "what the API server sent is deeper or longer than can be read: "
-              + ObjectDifferences.plain(e.getOriginalMessage(), 200),
+          Text.of("cluster.too-deep", ObjectDifferences.plain(e.getOriginalMessage(), 200)),
           e);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

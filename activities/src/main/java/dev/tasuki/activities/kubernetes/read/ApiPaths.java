@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.kubernetes.ReviewedKind;
 import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.APIResource;
 import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -70,7 +71,7 @@ public final class ApiPaths {
             () ->
                 new RunbookException(
                     RunbookError.TARGET_NOT_FOUND,
-                    "the cluster has no resource \"%s\" of \"%s\"".formatted(kind, apiVersion)));
+                    Text.of("cluster.no-resource", kind, apiVersion)));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.tasuki.activities.kubernetes.read;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -61,10 +62,7 @@ final class Chunks {
      */
     void add(Supplier<T> one) {
       if (all.size() == most) {
-        throw new RunbookException(
-            RunbookError.TARGET_INVALID,
-            "there are more than %d objects; narrow the list by namespace, selector or fields"
-                .formatted(most));
+        throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("list.too-many", most));
       }
       all.add(one.get());
     }

@@ -12,6 +12,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ChoicesRequest;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.slack.blockkit.InputElement;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptions;
@@ -64,9 +65,7 @@ public final class ListChoices
   public ChoicesRequest.Listed run(ChoicesRequest.Call call) {
     ChoicesRequest request = verifier.verify(call.request());
     if (Duration.between(request.at(), clock.instant()).abs().compareTo(VALID) > 0) {
-      throw new RunbookException(
-          RunbookError.SIGNATURE_REFUSED,
-          "the request for choices is more than 5 minutes from now; check the clocks of starter and worker");
+      throw new RunbookException(RunbookError.SIGNATURE_REFUSED, Text.of("slack.choices-old"));
     }
     try {
       return new ChoicesRequest.Listed(

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
@@ -102,9 +103,7 @@ public final class ObjectReads {
       if (bytes > MOST_BYTES) {
         throw new RunbookException(
             RunbookError.TARGET_INVALID,
-            "the first %d objects are more than %d MiB; narrow the list by namespace, selector or"
-                    .formatted(kept.size(), MOST_BYTES / (1024 * 1024))
-                + " fields");
+            Text.of("list.first-too-large", kept.size(), MOST_BYTES / (1024 * 1024)));
       }
       return keep.apply(item);
     }

@@ -4,6 +4,7 @@ import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +38,7 @@ record ContainerResources(SortedMap<String, String> amounts) {
     amounts.put(CPU_LIMIT, input.cpuLimit());
     amounts.values().removeIf(String::isEmpty);
     if (amounts.isEmpty()) {
-      throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "kubernetes.set-resources is to set nothing; write at least one of memoryRequest,"
-              + " memoryLimit, cpuRequest and cpuLimit");
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("resources.none"));
     }
     return new ContainerResources(amounts);
   }
@@ -61,13 +59,13 @@ record ContainerResources(SortedMap<String, String> amounts) {
             () ->
                 new RunbookException(
                     RunbookError.TARGET_INVALID,
-                    "%s has no container \"%s\"; it has %s"
-                        .formatted(
-                            whose,
-                            container,
-                            all.stream()
-                                .map(one -> Tree.text(one, "name"))
-                                .collect(Collectors.joining(", ")))));
+                    Text.of(
+                        "container.unknown",
+                        whose,
+                        container,
+                        all.stream()
+                            .map(one -> Tree.text(one, "name"))
+                            .collect(Collectors.joining(", ")))));
   }
 
   private static ContainerResources of(SortedMap<String, Object> container) {

@@ -8,6 +8,7 @@ import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
@@ -49,16 +50,15 @@ final class Revisions {
                 new RunbookException(
                     RunbookError.TARGET_INVALID,
                     asked == 0
-                        ? "%s has no revision with another template to go back to"
-                            .formatted(place.shown())
-                        : "%s has no revision \"%d\"; it has kept %s"
-                            .formatted(
-                                place.shown(),
-                                asked,
-                                all.stream()
-                                    .map(one -> String.valueOf(one.number()))
-                                    .sorted()
-                                    .collect(Collectors.joining(", ")))));
+                        ? Text.of("revision.none", place.shown())
+                        : Text.of(
+                            "revision.unknown",
+                            place.shown(),
+                            asked,
+                            all.stream()
+                                .map(one -> String.valueOf(one.number()))
+                                .sorted()
+                                .collect(Collectors.joining(", ")))));
   }
 
   List<Revision> of(GenericKubernetesResource workload) {

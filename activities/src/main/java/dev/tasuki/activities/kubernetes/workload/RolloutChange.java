@@ -50,15 +50,13 @@ record RolloutChange(
       case "resume" -> resume(place, read, attempt);
       case String other ->
           throw new RunbookException(
-              RunbookError.INPUT_INVALID,
-              "kubernetes.rollout knows no \"op\" \"%s\"; write restart, undo, pause or resume"
-                  .formatted(other));
+              RunbookError.INPUT_INVALID, Text.of("rollout.unknown-op", other));
     };
   }
 
   private static RolloutChange restart(
       ObjectPlace place, GenericKubernetesResource read, Attempt attempt) {
-    refusePaused(place, read, "restarted");
+    refusePaused(place, read, Text.of("restarted"));
     String token = attempt.call().token();
     String stamp =
         Tree.text(Workloads.template(read), "metadata", "annotations", Rollout.RESTARTED_BY);
@@ -88,7 +86,7 @@ record RolloutChange(
       GenericKubernetesResource read,
       Attempt attempt,
       Revisions revisions) {
-    refusePaused(place, read, "rolled back");
+    refusePaused(place, read, Text.of("rolled-back"));
     String token = attempt.call().token();
     String mark = Metadata.annotation(read, Rollout.ROLLED_BACK_BY);
     // What came before the latest is another one once it is rolled back: the mark tells.
@@ -170,11 +168,10 @@ record RolloutChange(
         0);
   }
 
-  private static void refusePaused(ObjectPlace place, GenericKubernetesResource read, String verb) {
+  private static void refusePaused(ObjectPlace place, GenericKubernetesResource read, Text verb) {
     if (paused(read)) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "%s is paused, so that it cannot be %s; resume it before".formatted(place.shown(), verb));
+          RunbookError.TARGET_INVALID, Text.of("rollout.is-paused", place.shown(), verb));
     }
   }
 

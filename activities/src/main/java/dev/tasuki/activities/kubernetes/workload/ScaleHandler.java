@@ -89,8 +89,7 @@ public record ScaleHandler(KubernetesClients clients) implements ObjectHandler<I
     if (input.replicas() < input.atLeast() || input.replicas() > input.atMost()) {
       throw new RunbookException(
           RunbookError.INPUT_INVALID,
-          "\"%d\" replicas are not between atLeast %d and atMost %d; nothing was changed"
-              .formatted(input.replicas(), input.atLeast(), input.atMost()));
+          Text.of("scale.out-of-range", input.replicas(), input.atLeast(), input.atMost()));
     }
   }
 
@@ -98,8 +97,7 @@ public record ScaleHandler(KubernetesClients clients) implements ObjectHandler<I
     if (input.from() >= 0 && input.from() != now) {
       throw new RunbookException(
           RunbookError.TARGET_CONFLICT,
-          "%s has %d replicas, not \"%d\" as the runbook expects; nothing was changed"
-              .formatted(place(input).shown(), now, input.from()));
+          Text.of("scale.unexpected", place(input).shown(), now, input.from()));
     }
   }
 

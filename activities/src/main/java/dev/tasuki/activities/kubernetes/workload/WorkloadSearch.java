@@ -13,6 +13,7 @@ import dev.tasuki.catalogue.kubernetes.ManagedBy;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -42,9 +43,7 @@ record WorkloadSearch(KubernetesClients clients, Attempt attempt) {
         .orElseThrow(
             () ->
                 new RunbookException(
-                    RunbookError.TARGET_NOT_FOUND,
-                    "no workload was found for \"%s\"; name one, such as Deployment/api"
-                        .formatted(of)));
+                    RunbookError.TARGET_NOT_FOUND, Text.of("workload.not-found", of)));
   }
 
   private Optional<GenericKubernetesResource> above(GenericKubernetesResource object) {

@@ -51,9 +51,7 @@ final class Workloads {
       case "DoesNotExist" -> "!" + key;
       case String other ->
           throw new RunbookException(
-              RunbookError.TARGET_INVALID,
-              "a selector has the operator \"%s\", which Tasuki does not know"
-                  .formatted(AnswerLimits.text(other)));
+              RunbookError.TARGET_INVALID, Text.of("selector.operator", AnswerLimits.text(other)));
     };
   }
 

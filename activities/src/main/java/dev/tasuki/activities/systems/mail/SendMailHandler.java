@@ -47,8 +47,7 @@ public record SendMailHandler(Systems systems, AwsCalls aws, Addressees people)
     if (recipients.isEmpty()) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED,
-          "nobody of %s has a mail address; add mail under people.members in tasuki.yml"
-              .formatted(String.join(", ", input.to())));
+          Text.of("mail.no-address", String.join(", ", input.to())));
     }
     List<String> without =
         members.stream()
@@ -89,8 +88,7 @@ public record SendMailHandler(Systems systems, AwsCalls aws, Addressees people)
         || !system.namesIn("domains").contains(PlainMail.domainOf(address))) {
       throw new RunbookException(
           RunbookError.ADDRESS_REFUSED,
-          "\"%s\" is no plain address in the domains of the system \"%s\"; correct it, or add its domain in tasuki.yml"
-              .formatted(OutsideText.line(address, 250), system.name()));
+          Text.of("mail.bad-address", OutsideText.line(address, 250), system.name()));
     }
     return address;
   }

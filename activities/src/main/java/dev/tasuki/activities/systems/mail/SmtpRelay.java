@@ -13,6 +13,7 @@ import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.Authenticator;
 import jakarta.mail.MessagingException;
@@ -130,13 +131,9 @@ public final class SmtpRelay {
     return failure instanceof AuthenticationFailedException
             && String.valueOf(failure.getMessage()).startsWith("5")
         ? new TargetFailure.Refused(
-            RunbookError.TARGET_DENIED,
-            "the system \"%s\" denies the login; check its user and password in tasuki.yml"
-                .formatted(system.name()),
-            Optional.empty())
+            RunbookError.TARGET_DENIED, Text.of("smtp.denied", system.name()), Optional.empty())
         : new TargetFailure.Unsent(
-            "no SMTP session with the system \"%s\" began; check that it runs, and its host, port and tls in tasuki.yml. The cause: %s"
-                .formatted(system.name(), said(Throwables.getRootCause(failure))));
+            Text.of("smtp.unreachable", system.name(), said(Throwables.getRootCause(failure))));
   }
 
   private TargetFailure notAccepted(Exception failure, PlainMail mail) {
@@ -150,15 +147,14 @@ public final class SmtpRelay {
           refusals.stream().allMatch(it -> code(it) < 500)
               ? RunbookError.TARGET_TRANSIENT
               : RunbookError.TARGET_INVALID,
-          "the system \"%s\" took the mail for nobody; check the recipients and the server. It said: %s"
-              .formatted(
-                  system.name(),
-                  refusals.stream().map(this::said).distinct().collect(Collectors.joining(", "))),
+          Text.of(
+              "smtp.rejected",
+              system.name(),
+              refusals.stream().map(this::said).distinct().collect(Collectors.joining(", "))),
           Optional.empty());
     }
     return new TargetFailure.Unanswered(
-        "the system \"%s\" did not say whether it took the mail; look for %s in its log"
-            .formatted(system.name(), mail.messageId()));
+        Text.of("smtp.unanswered", system.name(), mail.messageId()));
   }
 
   private static int code(Throwable cause) {

@@ -11,6 +11,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.trigger.AlertSeverity;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -91,8 +92,6 @@ record AlertmanagerApi(MonitoringApis apis, SystemClient client) {
   }
 
   static RunbookException needsMatchers() {
-    return new RunbookException(
-        RunbookError.INPUT_INVALID,
-        "no alert started this run, so the step has to say which alerts it means; give it \"matchers\"");
+    return new RunbookException(RunbookError.INPUT_INVALID, Text.of("alert.matchers"));
   }
 }

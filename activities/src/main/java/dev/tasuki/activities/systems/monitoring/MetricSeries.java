@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.alert.QueryPrometheus.Point;
 import dev.tasuki.catalogue.alert.QueryPrometheus.Sample;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -65,8 +66,7 @@ final class MetricSeries {
     if (samples.size() > MOST_SERIES || points > MOST_POINTS) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "the system \"%s\" answers with %d series and %d points, and at most %d and %d are taken; aggregate or narrow the query"
-              .formatted(system, samples.size(), points, MOST_SERIES, MOST_POINTS));
+          Text.of("metric.many", system, samples.size(), points, MOST_SERIES, MOST_POINTS));
     }
     return new Output(
         !samples.isEmpty(), samples.isEmpty() ? 0 : samples.getFirst().value(), samples, warnings);

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.alert.QueryPrometheus.Sample;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +27,7 @@ public record QueryDatadogHandler(Systems systems) implements ReadingHandler<Inp
     if (answer.text("/status").equals("error")) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "the system \"%s\" refuses the request; check the step's inputs. It said: %s"
-              .formatted(client.name(), answer.line("/error", 300)));
+          Text.of("http.invalid", client.name(), answer.line("/error", 300)));
     }
     return MetricSeries.output(
         client.name(),

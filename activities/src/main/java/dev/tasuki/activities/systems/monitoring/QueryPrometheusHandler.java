@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.alert.QueryPrometheus.Sample;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -84,9 +85,6 @@ public record QueryPrometheusHandler(MonitoringApis apis) implements ReadingHand
   }
 
   private static RunbookException noNumbers(SystemClient client) {
-    return new RunbookException(
-        RunbookError.TARGET_INVALID,
-        "the system \"%s\" answers with text or histograms; write a query that gives numbers"
-            .formatted(client.name()));
+    return new RunbookException(RunbookError.TARGET_INVALID, Text.of("metric.text", client.name()));
   }
 }

@@ -6,6 +6,7 @@ import dev.tasuki.activity.Attempt;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.net.URI;
@@ -74,22 +75,18 @@ final class PagerDutyEvents {
       status = http.send(post, HttpResponse.BodyHandlers.discarding()).statusCode();
     } catch (IOException e) {
       throw new RunbookException(
-          RunbookError.TARGET_TRANSIENT,
-          "the pager of \"" + group + "\" did not answer (" + CauseText.of(e) + ")",
-          e);
+          RunbookError.TARGET_TRANSIENT, Text.of("pager.unanswered", group, CauseText.of(e)), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RunbookException(RunbookError.CANCELLED, "paging was stopped", e);
+      throw new RunbookException(RunbookError.CANCELLED, Text.of("pager.stopped"), e);
     }
     if (status == 429 || status >= 500) {
       throw new RunbookException(
-          RunbookError.TARGET_TRANSIENT, "the pager of \"" + group + "\" answers " + status);
+          RunbookError.TARGET_TRANSIENT, Text.of("pager.status", group, status));
     }
     if (status != 202) {
       throw new RunbookException(
-          RunbookError.TARGET_DENIED,
-          "the pager of \"%s\" answers %d; see that its routing key is one of Events API v2"
-              .formatted(group, status));
+          RunbookError.TARGET_DENIED, Text.of("pager.rejected", group, status));
     }
   }
 }

@@ -50,8 +50,7 @@ public record CallPhoneHandler(Systems systems, AwsCalls aws, Addressees people)
                 () ->
                     new RunbookException(
                         RunbookError.TARGET_UNCONFIGURED,
-                        "\"%s\" has no phone number; add phone under people.members in tasuki.yml"
-                            .formatted(input.person())));
+                        Text.of("phone.no-number", input.person())));
     // Their full-width forms are read out, and interpreted by nothing.
     String message =
         MARKUP
@@ -80,8 +79,7 @@ public record CallPhoneHandler(Systems systems, AwsCalls aws, Addressees people)
       Output end = service(input, lost).end(id, lost).orElseThrow(() -> goesOn(id));
       return new ProbeAnswer.Happened(new ActionAnswer(Json.tree(end), true));
     }
-    return new ProbeAnswer.CannotTell(
-        "the id of the call was lost; ask %s whether the phone rang".formatted(input.person()));
+    return new ProbeAnswer.CannotTell(Text.of("phone.id-lost", input.person()).english());
   }
 
   private static Optional<String> placed(Attempt attempt) {
@@ -107,9 +105,7 @@ public record CallPhoneHandler(Systems systems, AwsCalls aws, Addressees people)
   }
 
   private static RunbookException goesOn(String id) {
-    return new RunbookException(
-        RunbookError.TARGET_TRANSIENT,
-        "the call %s was placed and has not ended yet".formatted(id));
+    return new RunbookException(RunbookError.TARGET_TRANSIENT, Text.of("phone.running", id));
   }
 
   private PhoneService service(Input input, Attempt attempt) {

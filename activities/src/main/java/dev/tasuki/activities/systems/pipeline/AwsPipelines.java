@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.pipeline.RunPipeline.Input;
 import dev.tasuki.catalogue.pipeline.RunPipeline.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -65,10 +66,7 @@ record AwsPipelines(AwsSystem aws, String name, Attempt attempt) implements Pipe
         throw e;
       }
       throw new RunbookException(
-          RunbookError.TARGET_TRANSIENT,
-          "the system \"%s\" does not show the execution %s; a new one takes a moment, else check the id"
-              .formatted(aws.system().name(), id),
-          e);
+          RunbookError.TARGET_TRANSIENT, Text.of("pipeline.new", aws.system().name(), id), e);
     }
   }
 
@@ -82,9 +80,7 @@ record AwsPipelines(AwsSystem aws, String name, Attempt attempt) implements Pipe
             .orElseThrow(
                 () ->
                     new RunbookException(
-                        RunbookError.TARGET_INVALID,
-                        "no stage of %s stands at the failed execution %s; dispatch a new one"
-                            .formatted(name, id)));
+                        RunbookError.TARGET_INVALID, Text.of("pipeline.stage", name, id)));
     aws.change(
         attempt,
         "RetryStageExecution",

@@ -103,8 +103,7 @@ public final class PipelineHandler implements PreparingHandler<Input, Output> {
   private static Output read(Pipelines pipelines, Input input, Attempt attempt) {
     Execution run = pipelines.get(input.id());
     while (input.op().equals(RunPipeline.WAIT) && !run.finished()) {
-      attempt.progress(
-          Map.of("line", "the pipeline's run %s is %s".formatted(run.id(), run.status())));
+      attempt.progress(Map.of("line", Text.of("pipeline.state", run.id(), run.status()).english()));
       attempt.pause(BETWEEN_LOOKS);
       run = pipelines.get(input.id());
     }
@@ -119,9 +118,7 @@ public final class PipelineHandler implements PreparingHandler<Input, Output> {
           facts, List.of(Text.of("pipeline.state", id, run.status())), run.output(false), false);
     }
     if (!run.finished()) {
-      throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "the pipeline's run %s has not ended; wait for it first".formatted(id));
+      throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("pipeline.running", id));
     }
     return Prepared.change(
         facts,
@@ -157,8 +154,7 @@ public final class PipelineHandler implements PreparingHandler<Input, Output> {
   }
 
   private static String notShown(Project project) {
-    return "the system \"%s\" shows no run that is surely this step's; look at the pipelines of %s"
-        .formatted(project.client().name(), project.name());
+    return Text.of("pipeline.unseen", project.client().name(), project.name()).english();
   }
 
   private Project project(Input input, Attempt attempt) {

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.pipeline.RunPipeline.Input;
 import dev.tasuki.catalogue.pipeline.RunPipeline.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -55,18 +56,14 @@ sealed interface Pipelines permits GithubPipelines, GitlabPipelines, AwsPipeline
 
   static void require(String name, String value) {
     if (value.isEmpty()) {
-      throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "this step on a pipeline needs the input \"%s\"; add it".formatted(name));
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("pipeline.needs", name));
     }
   }
 
   /** Approvers must not approve an input that has no effect. */
   static void forbid(String name, String value) {
     if (!value.isEmpty()) {
-      throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "pipelines of this system take no \"%s\"; leave it out".formatted(name));
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("pipeline.takes", name));
     }
   }
 

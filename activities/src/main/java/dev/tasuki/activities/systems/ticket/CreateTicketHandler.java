@@ -51,9 +51,8 @@ public record CreateTicketHandler(Trackers trackers) implements PreparingHandler
       return StepMarks.found(new Output(true, there.get().id(), there.get().url()));
     }
     return tracker.showsAllSince(StepMarks.earliest(lost.call()))
-        ? new ProbeAnswer.DidNotHappen("no ticket has the label %s".formatted(label))
+        ? new ProbeAnswer.DidNotHappen(Text.of("ticket.absent", label).english())
         : new ProbeAnswer.CannotTell(
-            "the system \"%s\" shows no ticket with the label %s, but its search may lag; look for it in %s"
-                .formatted(tracker.client().name(), label, tracker.project()));
+            Text.of("ticket.lag", tracker.client().name(), label, tracker.project()).english());
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.systems.CreateTicket;
 import dev.tasuki.catalogue.systems.UpdateTicket;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,9 +169,7 @@ record GithubTracker(GithubRepository repository, String shortName) implements T
     }
     if (Tracker.differs(input.due(), ticket.due())) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "issues of the system \"%s\" have no due date to change; say it in a comment"
-              .formatted(client().name()));
+          RunbookError.TARGET_INVALID, Text.of("ticket.due", client().name()));
     }
     return fields.isEmpty()
         ? List.of()

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.systems.CreateTicket;
 import dev.tasuki.catalogue.systems.UpdateTicket;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -82,8 +83,12 @@ sealed interface Tracker permits JiraTracker, GithubTracker {
   default RunbookException notOffered(String input, String value, Stream<String> offered) {
     return new RunbookException(
         RunbookError.TARGET_INVALID,
-        "the system \"%s\" does not offer the %s \"%s\" here; write one of: %s"
-            .formatted(client().name(), input, value, offered.collect(Collectors.joining(", "))));
+        Text.of(
+            "ticket.offer",
+            client().name(),
+            input,
+            value,
+            offered.collect(Collectors.joining(", "))));
   }
 
   /** Whether something is asked for that is not so yet. */

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -34,9 +35,7 @@ public record Trackers(Systems systems) {
             .toList();
     if (found.size() != 1) {
       throw new RunbookException(
-          RunbookError.TARGET_UNCONFIGURED,
-          "%d systems of tasuki.yml have the project of the ticket \"%s\"; list it under the projects of exactly one"
-              .formatted(found.size(), id));
+          RunbookError.TARGET_UNCONFIGURED, Text.of("ticket.project", found.size(), id));
     }
     return found.getFirst();
   }

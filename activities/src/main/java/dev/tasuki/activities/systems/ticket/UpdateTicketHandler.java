@@ -42,8 +42,7 @@ public record UpdateTicketHandler(Trackers trackers) implements PreparingHandler
   public ProbeAnswer probe(Input input, Attempt lost) {
     return missing(trackers.ofTicket(input.id(), lost), input, lost.call()).isEmpty()
         ? StepMarks.found(new Output(true))
-        : new ProbeAnswer.DidNotHappen(
-            "the ticket %s lacks all or part of the update".formatted(input.id()));
+        : new ProbeAnswer.DidNotHappen(Text.of("ticket.lacks", input.id()).english());
   }
 
   private static List<SystemRequest> missing(Tracker tracker, Input input, ActionCall call) {
@@ -65,8 +64,6 @@ public record UpdateTicketHandler(Trackers trackers) implements PreparingHandler
       }
     }
     throw new RunbookException(
-        RunbookError.TARGET_INVALID,
-        "the ticket %s has %d comments or more, too many to look through; use a new ticket"
-            .formatted(id, Tracker.MOST_COMMENTS));
+        RunbookError.TARGET_INVALID, Text.of("ticket.comments", id, Tracker.MOST_COMMENTS));
   }
 }

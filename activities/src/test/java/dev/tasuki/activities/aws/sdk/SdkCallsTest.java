@@ -15,6 +15,7 @@ import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +100,7 @@ class SdkCallsTest {
         .isEqualTo(
             new TargetFailure.Refused(
                 RunbookError.TARGET_THROTTLED,
-                "AWS answered 400 ThrottlingException: slow [request-1]",
+                Text.of("aws.error", 400, "ThrottlingException", "slow [request-1]"),
                 Optional.empty()));
     assertThat(calls.read(attempt, LIST.inRegion("us-east-1")).texts("clusters"))
         .containsExactly("a");

@@ -66,9 +66,7 @@ public final class GrowVolumeHandler extends AwsHandler<Input, Output> {
     String id = input.volumeId();
     VolumeCapacity asked = new VolumeCapacity(input.sizeGiB(), input.iops(), input.throughput());
     if (asked.equals(new VolumeCapacity(0, 0, 0))) {
-      throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "nothing says how the volume shall grow; give sizeGiB, iops or throughput");
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("volume.no-change"));
     }
     // In this order a modification that ends between the two reads shows in one of them.
     Optional<AwsAnswer> last = modification(id, step);
@@ -117,8 +115,7 @@ public final class GrowVolumeHandler extends AwsHandler<Input, Output> {
     if (input.sizeGiB() > present.size() * input.atMostTimes()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "%d GiB is more than %d times the present %d GiB; ask for less, or raise atMostTimes"
-              .formatted(input.sizeGiB(), input.atMostTimes(), present.size()));
+          Text.of("volume.too-large", input.sizeGiB(), input.atMostTimes(), present.size()));
     }
     Map<String, Object> params = new TreeMap<>(Map.of("volumeId", input.volumeId()));
     if (input.sizeGiB() > present.size()) {

@@ -77,9 +77,7 @@ public final class IsolateInstanceHandler extends AwsHandler<Input, Output> {
     }
     try {
       group.open(interfaces.stream().anyMatch(InstanceInterface::ipv6));
-      step.say(
-          "security group %s allows all traffic until this step goes on"
-              .formatted(only.getFirst()));
+      step.say(Text.of("isolation.still-open", only.getFirst()).english());
       interfaces.forEach(one -> step.change(one.moveTo(only)));
       step.pause(OPEN);
     } catch (AwsError e) {
@@ -101,8 +99,7 @@ public final class IsolateInstanceHandler extends AwsHandler<Input, Output> {
     for (InstanceInterface one : now) {
       if (!one.isolated() && !approved.contains(one.id())) {
         throw new RunbookException(
-            RunbookError.TARGET_CONFLICT,
-            "interface %s was attached meanwhile, and is not isolated yet".formatted(one.id()));
+            RunbookError.TARGET_CONFLICT, Text.of("isolation.new-interface", one.id()));
       }
     }
     return now.stream().allMatch(InstanceInterface::isolated);

@@ -31,9 +31,7 @@ public final class ReleaseInstanceHandler extends AwsHandler<Input, Output> {
         all.stream().filter(InstanceInterface::inIsolationGroup).toList()) {
       if (one.saved().isEmpty()) {
         throw new RunbookException(
-            RunbookError.TARGET_INVALID,
-            "no tag of interface %s names its groups from before; set its groups by hand, then retry"
-                .formatted(one.id()));
+            RunbookError.TARGET_INVALID, Text.of("release.no-tag", one.id()));
       }
       moves.add(step.plan(one.moveTo(one.saved())));
       effects.add(Text.of("isolate.released", one.id(), String.join(", ", one.saved())));

@@ -49,9 +49,7 @@ public final class SnapshotSetHandler extends AwsHandler<Input, Output> {
             .sorted()
             .toList();
     if (volumes.isEmpty()) {
-      throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "instance %s has no EBS volume to take a snapshot of".formatted(id));
+      throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("snapshot.no-volume", id));
     }
     Optional<AwsCall> create =
         earlier.isEmpty() ? Optional.of(step.plan(request(input, step))) : Optional.empty();
@@ -96,8 +94,7 @@ public final class SnapshotSetHandler extends AwsHandler<Input, Output> {
         .map(one -> one.text("snapshotId"))
         .toList()
         .containsAll(step.notes().texts(step.call().token()))) {
-      throw new RunbookException(
-          RunbookError.TARGET_TRANSIENT, "EC2 does not show the snapshots of this step yet");
+      throw new RunbookException(RunbookError.TARGET_TRANSIENT, Text.of("snapshot.not-shown"));
     }
     Map<String, List<AwsAnswer>> sets =
         found.stream()

@@ -37,8 +37,7 @@ public final class UpdateAddonHandler extends AwsHandler<Input, Output> {
     if (!List.of(input.from(), input.version()).contains(present)) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "add-on %s has version \"%s\", not \"%s\"; correct \"from\""
-              .formatted(input.addon(), present, input.from()));
+          Text.of("addon.other-version", input.addon(), present, input.from()));
     }
     return new EksUpdate(
             step,

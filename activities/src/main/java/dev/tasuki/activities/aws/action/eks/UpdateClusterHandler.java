@@ -28,9 +28,7 @@ public final class UpdateClusterHandler extends AwsHandler<Input, Output> {
     String present = cluster.text("version");
     if (Math.abs(minor(present) - minor(input.version())) > 1) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "a control plane cannot go from %s to %s; update it one minor version at a time"
-              .formatted(present, input.version()));
+          RunbookError.TARGET_INVALID, Text.of("eks.version-gap", present, input.version()));
     }
     return new EksUpdate(
             step,

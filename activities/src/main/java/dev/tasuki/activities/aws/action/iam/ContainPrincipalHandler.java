@@ -37,9 +37,7 @@ public final class ContainPrincipalHandler extends AwsHandler<Input, Output> {
     boolean sessions = input.mode() == ContainPrincipal.Mode.SESSIONS;
     if (sessions && !principal.role()) {
       throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "\"%s\" is a user, and only a role has sessions to revoke; write \"mode: all\""
-              .formatted(input.principal()));
+          RunbookError.INPUT_INVALID, Text.of("principal.no-sessions", input.principal()));
     }
     List<String> others = principal.others().stream().limit(MOST_POLICIES).toList();
     if (principal.contained() && suffices(step.read(principal.onPolicy("Get")), sessions)) {

@@ -5,6 +5,7 @@ import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.ContainPrincipal;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +26,7 @@ final class ContainedPrincipal {
     String found = step.read(request("Get%s")).text(role ? "role.arn" : "user.arn");
     if (!found.equals(arn)) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "the principal of that name in this account is \"%s\", not \"%s\"; check the account and the path"
-              .formatted(found, arn));
+          RunbookError.TARGET_INVALID, Text.of("principal.other", found, arn));
     }
     List<String> names =
         new ArrayList<>(step.readAll(request("List%sPolicies")).texts("policyNames"));

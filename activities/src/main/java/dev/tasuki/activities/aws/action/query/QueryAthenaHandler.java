@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.aws.QueryAthena.Input;
 import dev.tasuki.catalogue.aws.QueryRows;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,9 +79,7 @@ public final class QueryAthenaHandler implements ReadingHandler<Input, QueryRows
                 Map.of("workGroup", input.workgroup(), "statementName", input.statement())));
     if (!READS.matcher(prepared.text("preparedStatement.queryStatement")).lookingAt()) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "prepared statement \"%s\" may change data; it has to begin with SELECT or WITH"
-              .formatted(input.statement()));
+          RunbookError.TARGET_INVALID, Text.of("athena.not-a-read", input.statement()));
     }
     // A new token each time: a step that reads again wants new rows.
     AwsCall start =

@@ -7,6 +7,7 @@ import dev.tasuki.activities.kubernetes.view.Masks;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,16 +31,13 @@ final class StartedQueries {
     if (end.isEmpty()) {
       stopping.run();
       throw new RunbookException(
-          RunbookError.STEP_LATE,
-          "query %s was stopped after %s; let it read less"
-              .formatted(id, DurationText.write(PATIENCE)));
+          RunbookError.STEP_LATE, Text.of("query.timeout", id, DurationText.write(PATIENCE)));
     }
     return end.get();
   }
 
   static RunbookException failed(String id, String why) {
-    return new RunbookException(
-        RunbookError.TARGET_INVALID, "query %s ended without rows: %s".formatted(id, why));
+    return new RunbookException(RunbookError.TARGET_INVALID, Text.of("query.failed", id, why));
   }
 
   static String cell(String value) {

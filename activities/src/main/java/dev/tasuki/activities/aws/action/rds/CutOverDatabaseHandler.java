@@ -30,9 +30,7 @@ public final class CutOverDatabaseHandler extends AwsHandler<Input, Output> {
     DatabaseKind kind = DatabaseKind.of(input.kind());
     List<String> names = List.of(input.name(), input.replacement(), input.retired());
     if (Set.copyOf(names).size() < names.size()) {
-      throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "name, replacement and retired have to be three different names");
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("cutover.same-names"));
     }
     // A renaming that is under way, of a lost attempt or of the step that is undone, ends first.
     SortedMap<String, AwsAnswer> found =
@@ -50,16 +48,19 @@ public final class CutOverDatabaseHandler extends AwsHandler<Input, Output> {
     if (found.size() != 2 || outgoing == null || incoming == null) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "a cut-over needs the databases \"%s\" and \"%s\" and the free name \"%s\", but there are %s"
-              .formatted(input.name(), input.replacement(), input.retired(), found.keySet()));
+          Text.of(
+              "cutover.databases",
+              input.name(),
+              input.replacement(),
+              input.retired(),
+              found.keySet()));
     }
     List<Text> effects = new ArrayList<>();
     if (retire) {
       if (!kind.available(incoming)) {
         throw new RunbookException(
             RunbookError.TARGET_INVALID,
-            "replacement \"%s\" has the status \"%s\"; retry when it is available"
-                .formatted(input.replacement(), kind.status(incoming)));
+            Text.of("cutover.unavailable", input.replacement(), kind.status(incoming)));
       }
       step.plan(kind.rename(input.name(), input.retired()));
       effects.addAll(effects(outgoing, input.name(), input.retired()));

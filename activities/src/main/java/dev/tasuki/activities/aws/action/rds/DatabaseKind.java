@@ -6,6 +6,7 @@ import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -86,8 +87,7 @@ enum DatabaseKind {
     if (this == INSTANCE && !cluster.isEmpty()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "\"%s\" is an instance of DB cluster \"%s\"; name that, with \"kind: cluster\""
-              .formatted(database.text(identifier()), cluster));
+          Text.of("rds.in-cluster", database.text(identifier()), cluster));
     }
   }
 

@@ -35,9 +35,7 @@ public final class RestoreDatabaseHandler extends AwsHandler<Input, Output> {
   protected Prepared<Output> prepare(Input input, AwsStep step) {
     DatabaseKind kind = DatabaseKind.of(input.kind());
     if (input.time().isPresent() && input.snapshot().isPresent()) {
-      throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "a database is restored to a time or from a snapshot; give only one of them");
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("rds.two-sources"));
     }
     AwsAnswer source = kind.get(step, input.source());
     kind.refuseMember(source);
@@ -114,10 +112,7 @@ public final class RestoreDatabaseHandler extends AwsHandler<Input, Output> {
   private static boolean exists(DatabaseKind kind, AwsStep step, String name, String mark) {
     Optional<AwsAnswer> found = kind.find(step, name);
     if (found.isPresent() && !mark.equals(AwsTags.read(found.get(), "tagList").get(AwsTags.STEP))) {
-      throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "database \"%s\" exists and is not from this restore; choose another name"
-              .formatted(name));
+      throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("rds.name-taken", name));
     }
     return found.isPresent();
   }
@@ -146,8 +141,7 @@ public final class RestoreDatabaseHandler extends AwsHandler<Input, Output> {
       if (!of.equals(input.source()) && !kind.resourceId(taken).equals(kind.resourceId(source))) {
         throw new RunbookException(
             RunbookError.TARGET_INVALID,
-            "snapshot \"%s\" was taken of \"%s\"; name one of \"%s\""
-                .formatted(snapshot, of, input.source()));
+            Text.of("rds.other-snapshot", snapshot, of, input.source()));
       }
       AwsCall call =
           instance
@@ -181,9 +175,7 @@ public final class RestoreDatabaseHandler extends AwsHandler<Input, Output> {
     if ((!earliest.isEmpty() && time.isBefore(Instant.parse(earliest)))
         || (!latest.isEmpty() && time.isAfter(Instant.parse(latest)))) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "RDS has no backup of %s; choose a time between %s and %s, or a snapshot"
-              .formatted(time, earliest, latest));
+          RunbookError.TARGET_INVALID, Text.of("rds.no-backup", time.toString(), earliest, latest));
     }
     return time;
   }

@@ -141,12 +141,12 @@ public final class ShiftTrafficHandler extends AwsHandler<Input, Output> {
   }
 
   private static void watch(Input input, AwsStep step, Map<String, Long> weights, Duration hold) {
-    step.say("holds the weights at %s".formatted(weights));
+    step.say(Text.of("weights.holding", weights).english());
     Instant end = step.now().plus(hold);
     while (true) {
       Optional<String> alarm = firing(input, step);
       if (alarm.isPresent()) {
-        throw new RunbookException(RunbookError.ASSERT_FAILED, stoppedBy(alarm.get()).english());
+        throw new RunbookException(RunbookError.ASSERT_FAILED, stoppedBy(alarm.get()));
       }
       Duration left = Duration.between(step.now(), end);
       if (!left.isPositive()) {

@@ -3,6 +3,7 @@ package dev.tasuki.activities.aws.action.route53;
 import dev.tasuki.catalogue.aws.procedure.ShiftTraffic.Input;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,17 +21,13 @@ final class WeightSteps {
         || !serves(input.from())
         || !serves(input.to())) {
       throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "the weights %s and %s have to name the same records, each from 0 to 255 and not all 0"
-              .formatted(input.from(), input.to()));
+          RunbookError.INPUT_INVALID, Text.of("weights.invalid", input.from(), input.to()));
     }
     List<Long> steps = input.steps();
     if (!steps.equals(steps.stream().distinct().sorted().toList())
         || steps.getFirst() < 1
         || steps.getLast() != WHOLE) {
-      throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "the steps %s have to be percentages that rise to 100".formatted(steps));
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("weights.steps", steps));
     }
   }
 
@@ -51,8 +48,7 @@ final class WeightSteps {
     if (!way.contains(present)) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "the records have the weights %s, which are not on the way from %s to %s; find out who set them"
-              .formatted(present, input.from(), input.to()));
+          Text.of("weights.changed", present, input.from(), input.to()));
     }
     return way.subList(way.indexOf(present) + 1, way.size());
   }

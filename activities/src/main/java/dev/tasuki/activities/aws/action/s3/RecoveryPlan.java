@@ -50,16 +50,13 @@ record RecoveryPlan(List<DamagedObject> objects, long newer) {
   static RecoveryPlan of(Input input, AwsStep step) {
     if (!input.time().isBefore(step.now())) {
       throw new RunbookException(
-          RunbookError.INPUT_INVALID,
-          "the time %s has not come yet; check its time zone".formatted(input.time()));
+          RunbookError.INPUT_INVALID, Text.of("s3.future-time", input.time()));
     }
     if (!step.read(AwsCall.of("s3", "GetBucketVersioning", Map.of("bucket", input.bucket())))
         .text("status")
         .equals("Enabled")) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "versioning of bucket \"%s\" is not enabled, so a copy would destroy data; enable it first"
-              .formatted(input.bucket()));
+          RunbookError.TARGET_INVALID, Text.of("s3.unversioned", input.bucket()));
     }
     SortedMap<String, ListedVersion> now = new TreeMap<>();
     Map<String, ListedVersion> then = new HashMap<>();
@@ -89,9 +86,7 @@ record RecoveryPlan(List<DamagedObject> objects, long newer) {
     }
     if (objects.size() > input.atMost()) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID,
-          "%d objects were overwritten or deleted, and atMost is %d; raise it, or name a longer prefix"
-              .formatted(objects.size(), input.atMost()));
+          RunbookError.TARGET_INVALID, Text.of("s3.too-many", objects.size(), input.atMost()));
     }
     return new RecoveryPlan(objects, newer);
   }
@@ -126,9 +121,7 @@ record RecoveryPlan(List<DamagedObject> objects, long newer) {
               .with("versionIdMarker", page.text("nextVersionIdMarker"));
     }
     throw new RunbookException(
-        RunbookError.TARGET_INVALID,
-        "prefix \"%s\" has more than %d pages of versions; take longer prefixes, one after the other"
-            .formatted(input.prefix(), MOST_PAGES));
+        RunbookError.TARGET_INVALID, Text.of("s3.too-many-pages", input.prefix(), MOST_PAGES));
   }
 
   /**
@@ -158,7 +151,7 @@ record RecoveryPlan(List<DamagedObject> objects, long newer) {
     int done = (int) step.notes().number(digest);
     long failed = 0;
     for (DamagedObject object : objects.subList(done, objects.size())) {
-      step.say("%d of %d objects are dealt with".formatted(done + failed, objects.size()));
+      step.say(Text.of("s3.progress", done + failed, objects.size()).english());
       try {
         work.accept(object);
         done++;

@@ -51,7 +51,7 @@ public final class RevertRestoreHandler extends AwsHandler<Input, Output> {
     if (!output.ok()) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          "%d objects could not be taken back: %s".formatted(output.failed(), output.failures()));
+          Text.of("s3.revert-failed", output.failed(), output.failures()));
     }
   }
 }

@@ -84,10 +84,7 @@ public final class RunAutomationHandler extends AwsHandler<Input, Output> {
     return SsmExecution.noted(step)
         .map(id -> happened(execution(step, id).probed()))
         .orElseGet(
-            () ->
-                new ProbeAnswer.CannotTell(
-                    "the id of the execution is not known; look for %s in Systems Manager"
-                        .formatted(input.document())));
+            () -> new ProbeAnswer.CannotTell(Text.of("ssm.id-lost", input.document()).english()));
   }
 
   private static SsmExecution<Output> execution(AwsStep step, String id) {

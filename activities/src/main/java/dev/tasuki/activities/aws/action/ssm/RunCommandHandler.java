@@ -82,8 +82,7 @@ public final class RunCommandHandler extends AwsHandler<Input, Output> {
     AwsStep step = step(lost);
     return earlier(input, step)
         .map(id -> happened(execution(input, step, id).probed()))
-        .orElseGet(
-            () -> new ProbeAnswer.DidNotHappen("no command of Systems Manager names this step"));
+        .orElseGet(() -> new ProbeAnswer.DidNotHappen(Text.of("ssm.no-command").english()));
   }
 
   private static List<String> online(Input input, AwsStep step) {
@@ -105,7 +104,7 @@ public final class RunCommandHandler extends AwsHandler<Input, Output> {
             .toList();
     if (online.isEmpty()) {
       throw new RunbookException(
-          RunbookError.TARGET_INVALID, unreached(String.join(", ", input.instanceIds())).english());
+          RunbookError.TARGET_INVALID, unreached(String.join(", ", input.instanceIds())));
     }
     return online;
   }

@@ -4,6 +4,7 @@ import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -27,7 +28,7 @@ record SsmExecution<O>(AwsStep step, String id, Supplier<Optional<O>> ended, Aws
   /** Waits for its end; cancels it when its time is up, or the step is cancelled. */
   O await(Duration within) {
     step.note(ID, id);
-    step.say("waits for AWS to finish " + id);
+    step.say(Text.of("aws.waiting", id).english());
     return step.poll(within, ended, () -> step.stop(cancel))
         .orElseGet(
             () -> {
@@ -40,10 +41,6 @@ record SsmExecution<O>(AwsStep step, String id, Supplier<Optional<O>> ended, Aws
   O probed() {
     return step.poll(IN_A_PROBE, ended)
         .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_TRANSIENT,
-                    "Systems Manager still runs %s; retry waits for it and does not start it again"
-                        .formatted(id)));
+            () -> new RunbookException(RunbookError.TARGET_TRANSIENT, Text.of("ssm.running", id)));
   }
 }
