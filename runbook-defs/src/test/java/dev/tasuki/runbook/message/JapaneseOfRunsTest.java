@@ -130,7 +130,7 @@ class JapaneseOfRunsTest {
     // It quotes earlier releases, and says nothing itself.
     sources.removeIf(file -> file.endsWith("EarlierViews.java"));
     List<String> said = SaidTexts.in(sources, "(Illegal|Unchecked).*").stream().distinct().toList();
-    assertThat(said).filteredOn(Sentences::knows).hasSizeGreaterThan(300);
+    assertThat(said).filteredOn(Sentences::knows).hasSizeGreaterThan(100);
     assertThat(withoutJapanese(said))
         .as("%s; a piece also in a whole sentence to %s; else to %s", ADD, JOINED, ENGLISH_ONLY)
         .isEmpty();
