@@ -134,7 +134,7 @@ public final class StarterApi {
           response.headers().firstValue("Retry-After").orElse(""));
     } catch (IOException e) {
       throw new RunbookException(
-          RunbookError.STARTER_UNREACHABLE, Text.of("starter.silent", base).english(), e);
+          RunbookError.STARTER_UNREACHABLE, Text.of("starter.silent", base), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new RunbookException(

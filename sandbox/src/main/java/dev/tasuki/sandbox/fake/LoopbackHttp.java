@@ -131,10 +131,9 @@ public final class LoopbackHttp implements AutoCloseable {
       server.start();
       return http;
     } catch (BindException e) {
-      throw new RunbookException(RunbookError.PORT_TAKEN, Text.of("port.taken", port).english(), e);
+      throw new RunbookException(RunbookError.PORT_TAKEN, Text.of("port.taken", port), e);
     } catch (IOException e) {
-      throw new RunbookException(
-          RunbookError.PORT_TAKEN, Text.of("port.listen", port).english(), e);
+      throw new RunbookException(RunbookError.PORT_TAKEN, Text.of("port.listen", port), e);
     }
   }
 

@@ -79,11 +79,10 @@ public final class ChildProcess implements AutoCloseable {
       throw new RunbookException(
           RunbookError.TOOL_MISSING,
           Text.of(
-                  "process.start",
-                  launch.name(),
-                  launch.command().getFirst(),
-                  String.valueOf(e.getMessage()))
-              .english(),
+              "process.start",
+              launch.name(),
+              launch.command().getFirst(),
+              String.valueOf(e.getMessage())),
           e);
     }
   }

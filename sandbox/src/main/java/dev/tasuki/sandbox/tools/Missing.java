@@ -14,6 +14,6 @@ final class Missing {
   }
 
   static RunbookException because(Text what, Throwable cause) {
-    return new RunbookException(RunbookError.TOOL_MISSING, Text.of("tools", what).english(), cause);
+    return new RunbookException(RunbookError.TOOL_MISSING, Text.of("tools", what), cause);
   }
 }
