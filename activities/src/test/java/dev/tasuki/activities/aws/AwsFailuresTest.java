@@ -28,7 +28,7 @@ class AwsFailuresTest {
     "400,AWS.SimpleQueueService.NonExistentQueue,TARGET_NOT_FOUND",
     "503,RequestLimitExceeded,TARGET_THROTTLED",
     "400,AccessDeniedException,TARGET_DENIED",
-    "400,StandInDoesNotPlay,TARGET_INVALID",
+    "400,NotImplementedInFake,TARGET_INVALID",
     "200,InternalError,OUTCOME_UNKNOWN",
     "400,InternalServiceError,OUTCOME_UNKNOWN",
     "408,'',OUTCOME_UNKNOWN"

@@ -68,6 +68,6 @@ public record FactChange(String fact, String before, String after, Optional<Stri
     String is = ShortText.of(after, most);
     return added
         .map(news -> Text.of("fact.new", prefix + fact, ShortText.of(news, most), was, is))
-        .orElseGet(() -> Text.of("text", prefix + fact, was, is));
+        .orElseGet(() -> Text.of("fact.changed", prefix + fact, was, is));
   }
 }

@@ -233,7 +233,8 @@ public final class FakeAws implements AutoCloseable {
       String what = "%s %s: %s".formatted(request.method(), request.rawPath(), e.getMessage());
       return Optional.of(
           incoming.refuse(
-              WireCall.NOT_PLAYED, "the fake AWS does not implement " + ShortText.of(what, 300)));
+              WireCall.NOT_IMPLEMENTED,
+              "the fake AWS does not implement " + ShortText.of(what, 300)));
     }
     AwsRequest asked = AwsRequest.of(call, incoming.accessKey());
     Thread.sleep(arrive(asked, call));

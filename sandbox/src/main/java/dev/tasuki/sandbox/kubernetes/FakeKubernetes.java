@@ -162,9 +162,9 @@ public final class FakeKubernetes implements KubernetesCluster {
           cluster: { server: "%2$s" }
         users:
         - name: tasuki-reads
-          user: { token: stand-in-reads }
+          user: { token: fake-reads }
         - name: tasuki-changes
-          user: { token: stand-in-changes }
+          user: { token: fake-changes }
         contexts:
         - name: "%1$s"
           context: { cluster: "%1$s", user: tasuki-reads }

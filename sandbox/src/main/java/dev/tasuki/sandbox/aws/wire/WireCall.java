@@ -21,7 +21,7 @@ public record WireCall(
     String account,
     String region) {
   /** The code of the error for what neither a scenario nor moto answers. */
-  public static final String NOT_PLAYED = "StandInDoesNotPlay";
+  public static final String NOT_IMPLEMENTED = "NotImplementedInFake";
 
   /** A call in the protocol that moto speaks. */
   public static WireCall of(
@@ -167,7 +167,7 @@ public record WireCall(
   public Response notPlayed(String why) {
     return error(
         400,
-        NOT_PLAYED,
+        NOT_IMPLEMENTED,
         "the fake AWS does not implement " + operation.fullName() + ": " + ShortText.of(why, 300));
   }
 

@@ -210,7 +210,7 @@ final class Approvals {
       String after = now.containsKey(name) ? Json.write(now.get(name)) : "absent";
       if (!before.equals(after)) {
         differences.add(
-            Text.of("text", path + " " + name, Run.cut(before, 200), Run.cut(after, 200)));
+            Text.of("fact.changed", path + " " + name, Run.cut(before, 200), Run.cut(after, 200)));
       }
     }
     return differences;
