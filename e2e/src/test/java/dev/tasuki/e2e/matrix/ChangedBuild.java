@@ -29,6 +29,7 @@ enum ChangedBuild {
   static final String OLD_MESSAGE = "Every step is done.";
   static final String NEW_MESSAGE = "Every step is done, " + TIMER + ".";
 
+  private static final String OLD_TEXT = "Text.of(\"every-step-done\")";
   private static final Path SOURCES = Path.of("workflows", "src", "main", "java");
 
   private final int semantics;
@@ -61,8 +62,8 @@ enum ChangedBuild {
             .formatted(condition, TIMER));
     replace(
         interpreter,
-        '"' + OLD_MESSAGE + '"',
-        "(%s ? \"%s\" : \"%s\")".formatted(condition, NEW_MESSAGE, OLD_MESSAGE));
+        OLD_TEXT,
+        "(%s ? Text.literal(\"%s\") : %s)".formatted(condition, NEW_MESSAGE, OLD_TEXT));
     Path classes = folder.resolve("classes");
     compile(List.of(interpreter, changes), classes);
     return classes;
