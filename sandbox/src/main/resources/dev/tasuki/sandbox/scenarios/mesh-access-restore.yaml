@@ -22,7 +22,7 @@ arrange:
   - apply:
       { apiVersion: security.istio.io/v1, kind: AuthorizationPolicy, metadata: { namespace: access-$ROUND, name: api }, spec: { rules: [{}] } }
 alert: { name: IstioHigh4xxErrorRate, labels: { destination_service_namespace: access-$ROUND, severity: warning } }
-finding: ["lately: api", "(KIA1102): access-$ROUND/admin", "(KIA0302): access-$ROUND/shop"]
+finding: ["recently: api", "(KIA1102): access-$ROUND/admin", "(KIA0302): access-$ROUND/shop"]
 params:
   object: Gateway/shop
   saved: '{"selector": {"istio": "ingressgateway"}, "servers": [{"hosts": ["shop.example.com"], "port": {"name": "http", "number": 80, "protocol": "HTTP"}}]}'
