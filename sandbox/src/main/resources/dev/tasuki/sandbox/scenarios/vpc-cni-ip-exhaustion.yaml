@@ -30,7 +30,7 @@ aws:
 watch:
   subnet: { resource: vpc/subnet }
 alert: { name: EksAvailableIPs, labels: { round: "$ROUND" } }
-finding: ["subnet-0a1b: 2", delete 1 leftover interface]
+finding: ["subnet-0a1b: 2", delete 1 unused interface]
 kill-at: eks:UpdateAddon
 recovered: [size(vars.subnet.interfaces) == 0, vars.subnet.settings.contains("WARM_IP_TARGET")]
 undo:
