@@ -40,6 +40,9 @@ final class StoredStateIT {
   private static final String INCIDENTS = "/api/v1/incidents";
   private static final String FREEZE = "db-migration";
 
+  /** What a worker knows of freezes may be so old, and nothing shows when it has heard. */
+  private static final Duration FREEZE_TAKES_EFFECT = Duration.ofSeconds(5);
+
   @Test
   void runsIncidentsFreezesAndTheJournalOfTheLatestReleaseGoOnAndVerify(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
@@ -64,6 +67,7 @@ final class StoredStateIT {
       String askingRun = asking.alert();
       var _ = asking.awaitQuestion(askingRun);
       freeze(sandbox, "declare");
+      Await.pause(FREEZE_TAKES_EFFECT);
       String incident = openIncident(sandbox, "Checkout fails");
       command(sandbox, incident, "{\"type\":\"aware\",\"trigger\":\"personal-data\"}");
       JsonNode before = get(sandbox, INCIDENTS + "/" + incident);
