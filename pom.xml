@@ -13,6 +13,7 @@
   <modules>
     <module>values</module>
     <module>catalogue</module>
+    <module>diagnosis</module>
     <module>runs</module>
     <module>incidents</module>
     <module>configuration</module>
@@ -134,6 +135,11 @@
       <dependency>
         <groupId>dev.tasuki</groupId>
         <artifactId>catalogue</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>diagnosis</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

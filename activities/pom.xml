@@ -14,6 +14,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>
+      <artifactId>diagnosis</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
       <artifactId>slack</artifactId>
     </dependency>
     <dependency>
