@@ -8,6 +8,7 @@ steps:
     action: kubernetes.list
     with: { kind: Node }
     until: result.items.all(n, n.ready)
+    status: ${size(result.items.filter(n, n.ready))} of ${size(result.items)} nodes are Ready
     give-up: size(result.items) == 0
     every: 10s
     stable: 1m

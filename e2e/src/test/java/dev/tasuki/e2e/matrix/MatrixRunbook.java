@@ -111,7 +111,8 @@ final class MatrixRunbook {
             Optional.of(new Expression("!result.there")),
             OnTimeout.HOLD,
             Optional.empty(),
-            Optional.of(change));
+            Optional.of(change),
+            Optional.empty());
     return action(id, ReadOnlyHandler.ACTION, input(change), Optional.of(until));
   }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param giveUp fails the step at once
  * @param giveUpMessage why, for users; over {@code result}
  * @param retryFrom the change that a retry starts anew, once this has given up
+ * @param status what it sees, for users; over {@code result}
  */
 public record Until(
     Expression condition,
@@ -22,4 +23,12 @@ public record Until(
     Optional<Expression> giveUp,
     OnTimeout onTimeout,
     Optional<Template> giveUpMessage,
-    Optional<String> retryFrom) {}
+    Optional<String> retryFrom,
+    Optional<Template> status) {
+
+  /** The same with other texts. */
+  public Until saying(Optional<Template> status, Optional<Template> giveUpMessage) {
+    return new Until(
+        condition, every, stable, within, giveUp, onTimeout, giveUpMessage, retryFrom, status);
+  }
+}

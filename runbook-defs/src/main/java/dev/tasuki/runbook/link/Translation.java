@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
  * The texts that users read of runbooks, blocks and guards, each under its key: {@code title},
  * {@code parameters.NAME}, and of steps {@code STEP.title}, {@code STEP.gate}, {@code STEP.text},
  * {@code STEP.fields.NAME}, {@code STEP.checklist.0}, {@code STEP.cases.0}, {@code STEP.message},
- * {@code STEP.give-up}, {@code STEP.evidence} and {@code STEP.undo}. What has no translation stays
- * as it is.
+ * {@code STEP.status}, {@code STEP.give-up}, {@code STEP.evidence} and {@code STEP.undo}. What has
+ * no translation stays as it is.
  */
 public final class Translation {
   private final Function<String, SortedMap<String, String>> texts;
@@ -180,15 +180,9 @@ public final class Translation {
     }
 
     private Until until(String name, Until until) {
-      return new Until(
-          until.condition(),
-          until.every(),
-          until.stable(),
-          until.within(),
-          until.giveUp(),
-          until.onTimeout(),
-          template(name + ".give-up", until.giveUpMessage()),
-          until.retryFrom());
+      return until.saying(
+          template(name + ".status", until.status()),
+          template(name + ".give-up", until.giveUpMessage()));
     }
 
     private Undo undo(String name, Undo undo) {

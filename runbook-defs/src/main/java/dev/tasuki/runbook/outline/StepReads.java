@@ -75,6 +75,7 @@ public final class StepReads {
             until -> {
               expression(until.condition());
               until.giveUp().ifPresent(this::expression);
+              templates(until.status());
               templates(until.giveUpMessage());
               template(until.every());
               template(until.stable());

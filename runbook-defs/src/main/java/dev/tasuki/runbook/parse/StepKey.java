@@ -23,6 +23,10 @@ public enum StepKey {
   EVERY("every", Where.ACTION, "The pause between two tries; at least 5s."),
   STABLE("stable", Where.ACTION, "How long \"until\" must have held."),
   WITHIN("within", Where.ACTION, "How long \"until\" may take at most."),
+  STATUS(
+      "status",
+      Where.ACTION,
+      "A text over \"result\": what \"until\" sees, shown while it waits and if it fails."),
   GIVE_UP("give-up", Where.ACTION, "An expression over \"result\" that fails it at once."),
   RETRY_FROM(
       "retry-from",
@@ -128,7 +132,7 @@ public enum StepKey {
   /** Whether a step of a guard may have it. */
   public boolean inGuards() {
     return switch (this) {
-      case UNTIL, RETRY_FROM, GATE, GUARDS, LOCK, FINALLY, UNDO, PROBE, RISK -> false;
+      case UNTIL, STATUS, RETRY_FROM, GATE, GUARDS, LOCK, FINALLY, UNDO, PROBE, RISK -> false;
       case ID,
           TITLE,
           WHEN,
@@ -177,7 +181,7 @@ public enum StepKey {
                 case RUN -> "put the step into a group: \"steps:\" with a \"timeout\"";
                 default -> "";
               };
-          case UNTIL, EVERY, STABLE, GIVE_UP, RETRY_FROM ->
+          case UNTIL, EVERY, STABLE, STATUS, GIVE_UP, RETRY_FROM ->
               "to wait for something, read it with an \"action\" that has an \"until\"";
           case GATE, GUARDS, LOCK, FINALLY ->
               "put it on the changes, or on a group (\"steps:\") around them";

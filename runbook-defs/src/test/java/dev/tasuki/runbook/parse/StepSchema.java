@@ -37,7 +37,7 @@ final class StepSchema {
         }
       }
     }
-    List.of("every", "stable", "within", "give-up", "retry-from")
+    List.of("every", "stable", "within", "status", "give-up", "retry-from")
         .forEach(
             key ->
                 dependencies.put(
@@ -92,7 +92,7 @@ final class StepSchema {
     String meaning = key.meaning();
     return switch (key) {
       case ID -> id(meaning, SchemaParts.CAMEL);
-      case TITLE, WHEN, UNTIL, EVIDENCE, TARGET, MESSAGE -> text(meaning);
+      case TITLE, WHEN, UNTIL, STATUS, EVIDENCE, TARGET, MESSAGE -> text(meaning);
       case RETRY_FROM -> id(meaning, SchemaParts.CAMEL);
       case GIVE_UP ->
           schema("description", meaning, "anyOf", List.of(text(meaning), ref("giveUp")));

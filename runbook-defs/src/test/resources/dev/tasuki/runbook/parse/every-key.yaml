@@ -85,6 +85,7 @@ steps:
         every: 10s
         stable: 1m
         within: 10m
+        status: "Ready: ${result.ready}"
         give-up: now - run.started > duration("3h")
         on-timeout: undo
   - parallel:

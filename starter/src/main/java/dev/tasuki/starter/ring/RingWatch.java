@@ -90,6 +90,7 @@ final class RingWatch {
             Optional.of(
                 new Template(
                     texts.text("ring.worse", target.name(), "${result.firing.join(', ')}"))),
+            Optional.empty(),
             Optional.empty());
     return step(
         id, texts.text("ring.after", target.name()), target, read, others, Optional.of(calm));

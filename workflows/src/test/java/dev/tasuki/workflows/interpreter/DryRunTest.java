@@ -95,7 +95,7 @@ final class DryRunTest {
             .ended(RunState.DONE)
             .state("settled", StepState.DONE)
             .state("still", StepState.NOT_RUN);
-    assertThat(detail(world, "settled")).contains("would wait 20m at most until result.ready");
+    assertThat(detail(world, "settled")).contains("would wait 20m at most; now: ready = false");
   }
 
   @Test

@@ -188,7 +188,7 @@ class HeldByRespondersTest {
             .go();
     assertThat(world.view().held().getFirst().why())
         .endsWith(
-            "gave up, since has(result.broken); a retry checks again, and does not repeat renew");
+            "gave up: broken = \"evicting took too long\"; a retry checks again, and does not repeat renew");
     world.retry("renewed").hasRan("renew").ended(RunState.DONE);
   }
 
@@ -204,7 +204,7 @@ class HeldByRespondersTest {
             .says("look", "node", "n4")
             .says("look", "broken", true)
             .go();
-    assertThat(world.view().held().getFirst().why()).endsWith("gave up, since has(result.broken)");
+    assertThat(world.view().held().getFirst().why()).endsWith("gave up: broken = true");
   }
 
   @Test

@@ -157,6 +157,7 @@ public final class SampleRunbooks {
                     Optional.of(new Expression("has(result.broken)")),
                     late,
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty())))
         .build();
   }

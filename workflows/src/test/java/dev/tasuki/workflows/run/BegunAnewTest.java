@@ -51,7 +51,8 @@ final class BegunAnewTest extends OnTestServer {
             Optional.of(new Expression("!result.ready")),
             OnTimeout.HOLD,
             Optional.of(new Template("the update failed")),
-            Optional.of("update"));
+            Optional.of("update"),
+            Optional.empty());
     Step.Action waits =
         new ActionBuilder(read.head(), read.action())
             .with(read.with())

@@ -92,6 +92,7 @@ public final class ExpressionsFit implements Rule {
       action.keep().keySet().forEach(name -> part.value(whole, "keep", name));
       Scope repeated = scopes.ofResult(node, scopes.outputs().repeated(node));
       part.condition(repeated, "until");
+      part.text(repeated, "status");
       part.condition(repeated, "give-up");
       part.condition(repeated, "give-up", "when");
       part.text(repeated, "give-up", "message");

@@ -25,7 +25,7 @@ import java.util.SortedMap;
 /** Reads an {@code action} and what only actions have beside them. */
 public final class ActionParser {
   private static final List<String> WITH_UNTIL =
-      List.of("every", "stable", "within", "give-up", "retry-from", "on-timeout");
+      List.of("every", "stable", "within", "status", "give-up", "retry-from", "on-timeout");
 
   private final StepParser steps;
   private final FileContext file;
@@ -81,7 +81,8 @@ public final class ActionParser {
             giveUp.when(),
             reader.word("on-timeout", Keywords.ON_TIMEOUT).orElse(OnTimeout.HOLD),
             giveUp.message(),
-            reader.text("retry-from")));
+            reader.text("retry-from"),
+            reader.text("status").map(Template::new)));
   }
 
   private record GiveUp(Optional<Expression> when, Optional<Template> message) {}

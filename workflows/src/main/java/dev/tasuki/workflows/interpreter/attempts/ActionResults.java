@@ -146,24 +146,18 @@ final class ActionResults {
 
   private void checkUntil(Node node, StepMemory step, Until until) {
     try {
+      var status = new WaitStatus(run, node, until, run.scope.results().of(node).orElseThrow());
       if (run.dryRun.begun()) {
         run.dryRun.waived(
             node,
-            Text.of(
-                "looked-once-would",
-                ValueText.of(run.duration(node, until.within())),
-                until.condition().text()));
+            Text.of("wait.would", ValueText.of(run.duration(node, until.within())), status.seen()));
         return;
       }
-      Object result = run.scope.results().of(node).orElseThrow();
-      var bindings = run.scope.of(node).with("result", result);
+      var bindings = status.bindings();
       if (until.giveUp().isPresent() && Expressions.test(until.giveUp().get(), bindings)) {
         step.gaveUp = true;
         run.ends.fail(
-            node,
-            RunbookError.STEP_LATE,
-            GivenUp.why(run, node, until, bindings),
-            StepState.FAILED);
+            node, RunbookError.STEP_LATE, GivenUp.why(run, node, until, status), StepState.FAILED);
         return;
       }
       boolean holdsNow = Expressions.test(until.condition(), bindings);
@@ -178,14 +172,13 @@ final class ActionResults {
           return;
         }
         pause = missing.compareTo(pause) < 0 ? missing : pause;
-        step.say(Text.of("holds-since-must", since, ValueText.of(stable)));
       } else {
         step.holdsSince = Optional.empty();
-        step.say(Text.of("run.not-yet", Run.cut(until.condition().text(), 200)));
       }
+      step.say(status.waiting());
       Duration left = Duration.between(run.now, step.deadline.orElseThrow());
       if (left.compareTo(Duration.ofSeconds(1)) < 0) {
-        run.ends.late(node, Text.literal(until.condition().text()));
+        run.ends.late(node, status.late());
         return;
       }
       pause = pause.compareTo(left) < 0 ? pause : left;

@@ -142,7 +142,7 @@ final class Actions {
       left = facts.total();
     }
     if (left.compareTo(Duration.ofSeconds(1)) < 0 && step.attempts > 0) {
-      run.ends.late(node, Text.EMPTY);
+      run.ends.late(node, WaitStatus.atDeadline(run, node));
       return;
     }
     if (changes && !node.aside() && locks.missing(node)) {

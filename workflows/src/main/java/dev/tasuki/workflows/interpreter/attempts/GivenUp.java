@@ -2,7 +2,6 @@ package dev.tasuki.workflows.interpreter.attempts;
 
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Until;
-import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runbook.outline.StepReads;
@@ -29,17 +28,19 @@ final class GivenUp {
   }
 
   /**
-   * The condition that holds. Whoever reads it may take a retry for one of the change that failed,
-   * so it says that the change is not repeated.
+   * What it saw. Whoever reads it may take a retry for one of the change that failed, so it says
+   * that the change is not repeated.
    */
-  static Text why(Run run, Node reader, Until until, Bindings bindings) {
+  static Text why(Run run, Node reader, Until until, WaitStatus status) {
     Text why =
         until
             .giveUpMessage()
             .map(
                 message ->
-                    Text.of("run.gaveup.said", Run.cut(Expressions.report(message, bindings), 500)))
-            .orElseGet(() -> Text.of("run.gaveup", until.giveUp().orElseThrow().text()));
+                    Text.of(
+                        "run.gaveup.said",
+                        Run.cut(Expressions.report(message, status.bindings()), 500)))
+            .orElseGet(() -> Text.of("run.gaveup.said", status.givenUp()));
     Optional<Node> anew = change(run, reader);
     if (anew.isPresent()) {
       return Text.of("retry.anew", why, anew.get().path);

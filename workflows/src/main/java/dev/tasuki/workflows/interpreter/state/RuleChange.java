@@ -38,6 +38,8 @@ public enum RuleChange {
   SAYS_NOTES_ARE_CUT(7),
   /** An automatic diagnosis ends where another run would be held. */
   AUTOMATIC_DIAGNOSES_END(7),
+  /** An {@code until} shows what it read at each try, and each change of that is announced. */
+  WAITS_SAY_WHAT_THEY_SEE(7),
   /** The id of a child run is shortened to what Temporal can store. */
   CHILD_IDS_FIT(7);
 
