@@ -8,6 +8,7 @@ import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.alert.StormsReader;
 import dev.tasuki.configuration.incident.IncidentsReader;
+import dev.tasuki.configuration.outbound.OutboundReader;
 import dev.tasuki.configuration.policy.ApiReader;
 import dev.tasuki.configuration.policy.ChannelsReader;
 import dev.tasuki.configuration.policy.FreezesReader;
@@ -88,7 +89,12 @@ public final class ConfigurationReader {
             .map(root -> EnvironmentOverrides.apply(root, environment, problems))
             .flatMap(
                 root ->
-                    bind(root, folder == null ? file.toAbsolutePath() : folder, digest, problems));
+                    bind(
+                        root,
+                        folder == null ? file.toAbsolutePath() : folder,
+                        digest,
+                        environment,
+                        problems));
     return new Loaded(
         problems.hasErrors() ? Optional.empty() : configuration,
         Misreadings.named(problems.sorted(), new SourceTexts(text.stream().toList())),
@@ -104,15 +110,18 @@ public final class ConfigurationReader {
   }
 
   private static Optional<TasukiConfiguration> bind(
-      YamlNode root, Path folder, String digest, Problems problems) {
+      YamlNode root, Path folder, String digest, Map<String, String> variables, Problems problems) {
     return MappingReader.of(root, "tasuki.yml", problems)
         .map(
             yaml ->
-                Binder.file(yaml, folder, in -> configuration(in, Environments.of(root), digest)));
+                Binder.file(
+                    yaml,
+                    folder,
+                    in -> configuration(in, Environments.of(root), digest, variables)));
   }
 
   private static TasukiConfiguration configuration(
-      Binder in, Environments environments, String digest) {
+      Binder in, Environments environments, String digest, Map<String, String> variables) {
     Listen starter = in.section("starter", ConfigurationReader::starter);
     boolean bundled = in.yaml().find("runbooks").orElse(null) instanceof Mapping;
     TargetsReader targets = new TargetsReader(environments);
@@ -124,6 +133,8 @@ public final class ConfigurationReader {
     People people = in.section("people", section -> MembersReader.people(section, zone));
     Optional<Path> evidence =
         in.section("evidence", store -> store.value("folder", ValueForms::path));
+    OutboundReader.Section outbound =
+        in.section("outbound", section -> OutboundReader.outbound(section, variables));
     TasukiConfiguration read =
         new TasukiConfiguration(
             in.section("temporal", ConfigurationReader::temporal),
@@ -156,8 +167,9 @@ public final class ConfigurationReader {
             in.section("api", ApiReader::api),
             in.optional("readiness", ReadinessReader::readiness),
             in.section("pods", PodWorkReader::pods),
-            SystemsReader.systems(in),
+            SystemsReader.systems(in, outbound.allowLoopback()),
             in.section("probes", ProbesReader::probes),
+            outbound.settings(),
             IncidentsReader.incidents(in, people, targets.forDrills()));
 
     if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {

@@ -3,6 +3,7 @@ package dev.tasuki.configuration;
 import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.configuration.incident.OnCallSchedule;
+import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.policy.Contact;
 import dev.tasuki.configuration.policy.Freeze;
@@ -80,6 +81,7 @@ public record TasukiConfiguration(
     PodWork pods,
     NamedSystems systems,
     ProbeSettings probes,
+    OutboundSettings outbound,
     IncidentSettings incidents) {
   public TasukiConfiguration {
     runbooks = List.copyOf(runbooks);

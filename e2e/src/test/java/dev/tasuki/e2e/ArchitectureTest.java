@@ -84,7 +84,12 @@ final class ArchitectureTest {
       in("worker", "starter", "sandbox", "cli");
   private static final DescribedPredicate<JavaClass> SHARED =
       resideInAnyPackage("dev.tasuki..")
-          .and(not(WORKFLOWS.or(ACTIVITIES).or(APPLICATIONS).or(in("journal.store", "bench"))));
+          .and(
+              not(
+                  WORKFLOWS
+                      .or(ACTIVITIES)
+                      .or(APPLICATIONS)
+                      .or(in("journal.store", "journal.aws", "bench"))));
 
   private static DescribedPredicate<JavaClass> in(String... packages) {
     return resideInAnyPackage(

@@ -188,6 +188,7 @@ final class LostDatabaseTest {
         it.pods(),
         it.systems(),
         it.probes(),
+        it.outbound(),
         it.incidents());
   }
 }

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.SecretReference;
@@ -341,6 +342,7 @@ final class StarterFixture implements AutoCloseable {
         PodWork.NONE,
         NamedSystems.NONE,
         ProbeSettings.NONE,
+        OutboundSettings.UNSET,
         IncidentSettings.DEFAULT);
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.activities.outbound;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tasuki.configuration.outbound.Authorities;
 import dev.tasuki.problem.RunbookException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,12 +1,12 @@
 package dev.tasuki.activities.probe;
 
-import dev.tasuki.activities.outbound.Authorities;
 import dev.tasuki.activities.outbound.BoundedSockets;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.probe.InspectTls.ChainCertificate;
 import dev.tasuki.catalogue.probe.InspectTls.Input;
 import dev.tasuki.catalogue.probe.InspectTls.Output;
+import dev.tasuki.configuration.outbound.Authorities;
 import dev.tasuki.values.message.ShortText;
 import java.io.IOException;
 import java.net.Socket;

@@ -1,8 +1,8 @@
 package dev.tasuki.activities.probe;
 
-import dev.tasuki.activities.outbound.Authorities;
 import dev.tasuki.activities.outbound.BoundedSockets;
 import dev.tasuki.catalogue.probe.SqlProbe.Input;
+import dev.tasuki.configuration.outbound.Authorities;
 import dev.tasuki.configuration.systems.ProbeSettings.AllowedHosts;
 import dev.tasuki.configuration.systems.ProbeSettings.DatabaseTls;
 import java.io.IOException;

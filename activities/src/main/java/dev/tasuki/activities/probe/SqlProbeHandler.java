@@ -2,12 +2,12 @@ package dev.tasuki.activities.probe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Stopwatch;
-import dev.tasuki.activities.outbound.Authorities;
 import dev.tasuki.activities.outbound.BoundedSockets;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.probe.SqlProbe.Input;
 import dev.tasuki.catalogue.probe.SqlProbe.Output;
+import dev.tasuki.configuration.outbound.Authorities;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;

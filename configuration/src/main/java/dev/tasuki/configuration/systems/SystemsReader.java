@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads {@code systems} and {@code outbound}. One reader collects the keys of one system. */
+/** Reads {@code systems}. One reader collects the keys of one system. */
 public final class SystemsReader {
   private static final List<String> KINDS =
       Stream.of(SystemKind.values()).map(SystemKind::word).toList();
@@ -36,13 +36,9 @@ public final class SystemsReader {
     this.in = in;
   }
 
-  public static NamedSystems systems(Binder root) {
-    ValueForm<String> yesOrNo = like("true|false", "true");
+  public static NamedSystems systems(Binder root, boolean allowLoopback) {
     return new NamedSystems(
-        root.named("systems", "a system", "the system ", SystemsReader::system),
-        root.section("outbound", outbound -> outbound.value("allow-loopback", yesOrNo))
-            .map(Boolean::valueOf)
-            .orElse(false));
+        root.named("systems", "a system", "the system ", SystemsReader::system), allowLoopback);
   }
 
   private static NamedSystem system(String name, Binder in) {

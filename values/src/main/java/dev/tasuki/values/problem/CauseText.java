@@ -36,9 +36,9 @@ public final class CauseText {
   /** By the deepest cause of a known type; if there is none, the name of the deepest type. */
   public static String of(Throwable thrown) {
     List<Throwable> causes = deepestFirst(thrown);
-    return causes.stream()
-        .flatMap(cause -> known(cause).stream())
-        .findFirst()
+    return ProxyRefusal.in(thrown)
+        .map(Throwable::getMessage)
+        .or(() -> causes.stream().flatMap(cause -> known(cause).stream()).findFirst())
         .orElseGet(() -> causes.getFirst().getClass().getSimpleName());
   }
 
@@ -52,7 +52,7 @@ public final class CauseText {
     return plain && root.getMessage() != null ? root.getMessage() : of(thrown);
   }
 
-  private static List<Throwable> deepestFirst(Throwable thrown) {
+  static List<Throwable> deepestFirst(Throwable thrown) {
     List<Throwable> causes = new ArrayList<>();
     for (Throwable at = thrown; at != null && causes.size() < DEPTH; at = at.getCause()) {
       causes.addFirst(at);

@@ -1,4 +1,4 @@
-package dev.tasuki.activities.outbound;
+package dev.tasuki.configuration.outbound;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -22,6 +22,7 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /** The certificate authorities that a connection trusts. */
 public final class Authorities {
@@ -56,9 +57,30 @@ public final class Authorities {
 
   /** Trusts only those of the file; without one, Java's. */
   public static X509TrustManager trusting(Optional<Path> file) {
+    return trusting(file.map(Authorities::read).orElse(null));
+  }
+
+  /** Trusts Java's and those of the file. */
+  static X509TrustManager besidesJavas(Optional<Path> file) {
+    X509TrustManager javas = trusting(Optional.empty());
+    if (file.isEmpty()) {
+      return javas;
+    }
+    KeyStore store = read(file.get());
+    try {
+      for (var each : javas.getAcceptedIssuers()) {
+        store.setCertificateEntry("authority-" + store.size(), each);
+      }
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+    return trusting(store);
+  }
+
+  private static X509TrustManager trusting(@Nullable KeyStore store) {
     try {
       TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-      trust.init(file.map(Authorities::read).orElse(null));
+      trust.init(store);
       return (X509TrustManager) trust.getTrustManagers()[0];
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
@@ -81,10 +103,14 @@ public final class Authorities {
   }
 
   public static SSLSocketFactory sockets(X509TrustManager trust) {
+    return context(trust).getSocketFactory();
+  }
+
+  static SSLContext context(X509TrustManager trust) {
     try {
       SSLContext tls = SSLContext.getInstance("TLS");
       tls.init(null, new TrustManager[] {trust}, null);
-      return tls.getSocketFactory();
+      return tls;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }

@@ -1,0 +1,108 @@
+package dev.tasuki.configuration.outbound;
+
+import dev.tasuki.configuration.Binder;
+import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.outbound.OutboundSettings.Proxying;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads {@code outbound}, and the variables that stand in for its keys. */
+public final class OutboundReader {
+  private OutboundReader() {}
+
+  /** All that the section says. */
+  public record Section(OutboundSettings settings, boolean allowLoopback) {}
+
+  public static Section outbound(Binder in, Map<String, String> environment) {
+    ValueForm<String> yesOrNo =
+        ValueForm.matching("true|false", "value for this key", "write a value such as \"true\"");
+    return new Section(
+        settings(in, environment),
+        in.value("allow-loopback", yesOrNo).map(Boolean::valueOf).orElse(false));
+  }
+
+  private static OutboundSettings settings(Binder in, Map<String, String> environment) {
+    OutboundSettings usual = ofVariables(environment);
+    Optional<Proxying> proxy = in.value("proxy", OutboundReader::proxy);
+    return new OutboundSettings(
+        proxy.orElse(usual.proxy()),
+        // The login in a variable belongs to the proxy of that variable.
+        login(in).or(() -> usual.login().filter(_ -> proxy.isEmpty())),
+        in.has("no-proxy") ? in.values("no-proxy", OutboundReader::entry) : usual.noProxy(),
+        in.value("certificate-authority", ValueForms::path));
+  }
+
+  static OutboundSettings ofVariables(Map<String, String> environment) {
+    // Other programs read NO_PROXY too, so an entry of another form is no error there.
+    List<NoProxyEntry> noProxy =
+        firstSet(environment, "NO_PROXY", "no_proxy").map(environment::get).stream()
+            .flatMap(list -> Stream.of(list.split("[,\\s]+")))
+            .flatMap(entry -> NoProxyEntry.parse(entry).stream())
+            .toList();
+    Optional<String> variable = firstSet(environment, "HTTPS_PROXY", "https_proxy");
+    if (variable.isEmpty()) {
+      return new OutboundSettings(
+          new OutboundSettings.Unset(), Optional.empty(), noProxy, Optional.empty());
+    }
+    String url = environment.getOrDefault(variable.get(), "");
+    return new OutboundSettings(
+        HttpProxy.parse(url)
+            .<Proxying>map(proxy -> new OutboundSettings.Through(proxy, false))
+            .orElseGet(() -> new OutboundSettings.Unusable(variable.get())),
+        variable.filter(_ -> url.contains("@")).map(ProxyLogin.InVariable::new),
+        noProxy,
+        Optional.empty());
+  }
+
+  private static Optional<String> firstSet(Map<String, String> environment, String... names) {
+    return Stream.of(names)
+        .filter(name -> !environment.getOrDefault(name, "").isBlank())
+        .findFirst();
+  }
+
+  private static Optional<Proxying> proxy(Scalar value, Binder in) {
+    if (value.text().equals("none")) {
+      return Optional.of(new OutboundSettings.Direct());
+    }
+    if (value.text().contains("@")) {
+      in.refuse(
+          Place.ofFile(value.place().file()),
+          "outbound.proxy has a login in it (it is not shown)",
+          "write the login as proxy-user and proxy-password");
+      return Optional.empty();
+    }
+    return HttpProxy.parse(value.text())
+        .<Proxying>map(proxy -> new OutboundSettings.Through(proxy, true))
+        .or(
+            () ->
+                in.isNo(
+                    value,
+                    "address of an HTTP proxy",
+                    "write one such as http://proxy.example.com:3128, or none"));
+  }
+
+  private static Optional<ProxyLogin> login(Binder in) {
+    if (!in.has("proxy-user") && !in.has("proxy-password")) {
+      return Optional.empty();
+    }
+    in.yaml().require("proxy-user");
+    Optional<String> user = in.yaml().text("proxy-user");
+    return in.required("proxy-password", ValueForms.secret("proxy-password"))
+        .flatMap(password -> user.map(name -> new ProxyLogin.Written(name, password)));
+  }
+
+  private static Optional<NoProxyEntry> entry(Scalar value, Binder in) {
+    return NoProxyEntry.parse(value.text())
+        .or(
+            () ->
+                in.isNo(
+                    value,
+                    "entry of no-proxy",
+                    "write a domain, an address or a range, such as example.com, example.com:8443 or 10.0.0.0/8"));
+  }
+}
