@@ -12,14 +12,19 @@ import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Gets an ID token by the device flow (RFC 8628), which works where there is no browser, too. */
 record DeviceLogin(Terminal terminal, Messages texts) {
   private static final Duration ANSWER = Duration.ofSeconds(20);
   private static final int PAUSE_SECONDS = 5;
+  private static final SecureRandom RANDOM = new SecureRandom();
 
   String idToken(LoginIssuer issuer) throws InterruptedException {
     JsonNode discovery =
@@ -27,17 +32,33 @@ record DeviceLogin(Terminal terminal, Messages texts) {
             HttpRequest.newBuilder(
                 privateUrl(
                     issuer.url().replaceFirst("/$", "") + "/.well-known/openid-configuration")));
-    String client = "client_id=" + Api.encoded(issuer.clientId());
-    JsonNode code =
-        post(field(discovery, "device_authorization_endpoint"), client + "&scope=openid%20email");
+    String client =
+        "client_id="
+            + Api.encoded(issuer.clientId())
+            + issuer.publicClientSecret().map(it -> "&client_secret=" + Api.encoded(it)).orElse("");
+    String device = field(discovery, "device_authorization_endpoint");
+    String asking = client + "&scope=" + Api.encoded(issuer.scope().orElse("openid email"));
+    JsonNode code = post(device, asking);
+    String proof = "";
+    // RFC 8628 has no PKCE, but a client in Keycloak can require it.
+    if (code.path("error_description").asText().contains("code_challenge")) {
+      byte[] random = new byte[32];
+      RANDOM.nextBytes(random);
+      String verifier = base64(random);
+      code = post(device, asking + "&code_challenge_method=S256&code_challenge=" + hash(verifier));
+      proof = "&code_verifier=" + verifier;
+    }
     String grant =
         client
+            + proof
             + "&grant_type=urn:ietf:params:oauth:grant-type:device_code&device_code="
             + Api.encoded(field(code, "device_code"));
+    // Google's name for it is older than the RFC.
+    String page = code.has("verification_url") ? "verification_url" : "verification_uri";
     terminal.complain(
         texts.text(
             "login.open",
-            TerminalText.line(field(code, "verification_uri")),
+            TerminalText.line(field(code, page)),
             TerminalText.line(field(code, "user_code"))));
     Instant expires = terminal.clock().instant().plusSeconds(code.path("expires_in").asInt(600));
     int pause = code.path("interval").asInt(PAUSE_SECONDS);
@@ -68,10 +89,27 @@ record DeviceLogin(Terminal terminal, Messages texts) {
   private String field(JsonNode answer, String name) {
     if (!answer.path(name).isTextual()) {
       throw new CliException(
-          ExitCode.NO,
-          texts.text("login.refused", name, TerminalText.line(answer.path("error").asText("-"))));
+          ExitCode.NO, texts.text("login.refused", name, TerminalText.line(reason(answer))));
     }
     return answer.path(name).asText();
+  }
+
+  /** In the fields of RFC 6749, or in those of Google or Okta. */
+  private static String reason(JsonNode answer) {
+    return Stream.of("error", "error_code", "errorCode", "error_description", "errorSummary")
+        .map(name -> answer.path(name).asText())
+        .filter(said -> !said.isEmpty())
+        .reduce((code, description) -> code + ": " + description)
+        .orElse("-");
+  }
+
+  private static String hash(String verifier) {
+    String digest = Json.digestOfText(verifier);
+    return base64(HexFormat.of().parseHex(digest.substring(digest.indexOf(':') + 1)));
+  }
+
+  private static String base64(byte[] bytes) {
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 
   private JsonNode post(String url, String form) throws InterruptedException {

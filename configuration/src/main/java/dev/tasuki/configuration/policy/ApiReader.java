@@ -43,8 +43,12 @@ public final class ApiReader {
         in.required("audience", TEXT).orElse(""),
         in.value("keys", ApiReader::privateUrl),
         in.yaml().bool("by-mail").orElse(false),
+        in.yaml().bool("assume-mail-verified").orElse(false),
+        in.value("subject-claim", TEXT).orElse(Issuer.SUB),
         in.entries(
-            "subjects", entry -> Kind.MEMBER.read(entry.key(), in).flatMap(_ -> text(entry, in))));
+            "subjects", entry -> Kind.MEMBER.read(entry.key(), in).flatMap(_ -> text(entry, in))),
+        in.value("public-client-secret", ValueForms.secret("public-client-secret")),
+        in.value("web-ui-audience", TEXT));
   }
 
   private static Client client(String name, Binder in) {

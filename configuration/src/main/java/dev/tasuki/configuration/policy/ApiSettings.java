@@ -37,10 +37,13 @@ public record ApiSettings(
   /**
    * An OpenID provider.
    *
-   * @param url exactly as the claim {@code iss} has it
+   * @param url as the claim {@code iss} has it
    * @param keys URL of its JWK set; absent where discovery finds it
    * @param byMail whether a verified {@code email} stands for the member with that {@code mail}
-   * @param subjects member → the claim {@code sub}
+   * @param assumeMailVerified whether it is verified where the token does not say
+   * @param subjects member → the value of the claim {@code subjectClaim}
+   * @param publicClientSecret what the device flow needs of every user, so no real secret
+   * @param webUiAudience of the tokens that only the codec server accepts
    */
   public record Issuer(
       String name,
@@ -48,9 +51,26 @@ public record ApiSettings(
       String audience,
       Optional<String> keys,
       boolean byMail,
-      SortedMap<String, String> subjects) {
+      boolean assumeMailVerified,
+      String subjectClaim,
+      SortedMap<String, String> subjects,
+      Optional<SecretReference> publicClientSecret,
+      Optional<String> webUiAudience) {
+    static final String SUB = "sub";
+
     public Issuer {
       subjects = TasukiConfiguration.sorted(subjects);
+    }
+
+    public boolean matchesSub() {
+      return subjectClaim.equals(SUB);
+    }
+
+    /** Google leaves the scheme out of some tokens, and providers differ in the last slash. */
+    public boolean isSpelled(String iss) {
+      String whole = url.replaceFirst("/$", "");
+      String said = iss.replaceFirst("/$", "");
+      return said.equals(whole) || said.equals(whole.replaceFirst("^https?://", ""));
     }
 
     public boolean knowsPeople() {

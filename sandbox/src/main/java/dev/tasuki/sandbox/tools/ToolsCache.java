@@ -177,6 +177,11 @@ public final class ToolsCache {
         .orElseGet(() -> fetchedByScript("actionlint", "actionlint").resolve("actionlint"));
   }
 
+  /** The folder of Keycloak's distribution. */
+  public Path fetchKeycloak() {
+    return fetchedByScript("keycloak", "Keycloak").resolve("keycloak");
+  }
+
   /** The checker of systemd's units. */
   public Path fetchSystemdAnalyze() {
     return fetchedByScript("systemd", "systemd").resolve("systemd-analyze");

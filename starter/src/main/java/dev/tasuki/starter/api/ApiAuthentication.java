@@ -29,6 +29,8 @@ public final class ApiAuthentication {
       Pattern.compile(
           "POST /api/v1/(runs|plans)|GET (/api/v1/(runbooks|runs(/[^/]+)?)|/openapi\\.yml)");
 
+  private static final String CODEC = "/api/v1/codec/decode";
+
   private final Identities identities;
   private final Audit audit;
 
@@ -61,12 +63,29 @@ public final class ApiAuthentication {
     if (!keptPrivate(request.isSecure(), peer)) {
       throw new RunbookException(RunbookError.UNAUTHENTICATED, Text.of("bearer-token-came"));
     }
-    Person person = identities.byToken(token.get());
+    Person person = holder(request, token.get());
     if (Allowances.isClient(person)
         && !OF_CLIENTS.matcher(request.getMethodName() + " " + request.getPath()).matches()) {
       throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("client.route", person.name()));
     }
     return person;
+  }
+
+  /**
+   * Temporal's Web UI sends its access token as the bearer token, which often only the provider can
+   * read, and its ID token beside it.
+   */
+  private Person holder(HttpRequest<?> request, String bearer) {
+    try {
+      return identities.byToken(bearer);
+    } catch (RunbookException e) {
+      return request
+          .getHeaders()
+          .findFirst("Authorization-Extras")
+          .filter(_ -> request.getPath().equals(CODEC))
+          .flatMap(identities::byWebUiToken)
+          .orElseThrow(() -> e);
+    }
   }
 
   /** Whether nobody else on the way could read the request. */

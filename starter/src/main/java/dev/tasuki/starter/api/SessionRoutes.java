@@ -1,5 +1,6 @@
 package dev.tasuki.starter.api;
 
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.api.LoginIssuer;
 import dev.tasuki.protocol.api.SessionAnswer;
 import dev.tasuki.protocol.journal.Journal;
@@ -28,18 +29,20 @@ final class SessionRoutes {
   static final String ISSUERS = "/api/v1/issuers";
 
   private final OidcLogins logins;
+  private final Secrets secrets;
   private final Journal journal;
   private final Clock clock;
 
-  SessionRoutes(OidcLogins logins, Journal journal, Clock clock) {
+  SessionRoutes(OidcLogins logins, Secrets secrets, Journal journal, Clock clock) {
     this.logins = logins;
+    this.secrets = secrets;
     this.journal = journal;
     this.clock = clock;
   }
 
   @Get(ISSUERS)
   List<LoginIssuer> issuers() {
-    return logins.issuers();
+    return logins.issuers(secrets);
   }
 
   @Post("/api/v1/sessions")

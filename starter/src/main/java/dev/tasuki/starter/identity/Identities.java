@@ -66,6 +66,11 @@ public final class Identities {
     return person(holder.name());
   }
 
+  /** The user of Temporal's Web UI, by the ID token. Throws as {@link #byToken} does. */
+  public Optional<Person> byWebUiToken(String shown) {
+    return logins.userOfWebUi(shown).map(this::person);
+  }
+
   /** The person behind a Slack user id, such as {@code U012AB3CD}; empty if nobody is. */
   public Optional<Person> bySlackUser(String user) {
     return people.members().values().stream()

@@ -6,6 +6,7 @@ import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.policy.ApiSettings;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
@@ -14,9 +15,15 @@ import java.util.stream.Stream;
  *
  * @param issuer its URL
  * @param mail only one that the provider has verified
+ * @param claims the one that members are found by, if that is not {@code sub}
  */
 record OidcLogin(
-    String issuer, String audience, String subject, Optional<String> mail, Instant at) {
+    String issuer,
+    String audience,
+    String subject,
+    Optional<String> mail,
+    Instant at,
+    SortedMap<String, String> claims) {
   /** The names of the members that it stands for. */
   Stream<String> members(ApiSettings api, People people) {
     return api.issuers().values().stream()
@@ -28,7 +35,8 @@ record OidcLogin(
 
   private boolean is(Member member, ApiSettings.Issuer by) {
     if (by.subjects().containsKey(member.name())) {
-      return subject.equals(by.subjects().get(member.name()));
+      String id = by.matchesSub() ? subject : claims.get(by.subjectClaim());
+      return id != null && id.equals(by.subjects().get(member.name()));
     }
     // Not equalsIgnoreCase, to which some letters of other alphabets are the same as ours.
     return by.byMail()

@@ -5,6 +5,7 @@ import com.nimbusds.jwt.SignedJWT;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.LoginIssuer;
@@ -38,10 +39,17 @@ public final class OidcLogins {
   }
 
   /** Where users can log in. */
-  public List<LoginIssuer> issuers() {
+  public List<LoginIssuer> issuers(Secrets secrets) {
     return api.issuers().values().stream()
         .filter(ApiSettings.Issuer::knowsPeople)
-        .map(one -> new LoginIssuer(one.name(), one.url(), one.audience()))
+        .map(
+            one ->
+                new LoginIssuer(
+                    one.name(),
+                    one.url(),
+                    one.audience(),
+                    one.publicClientSecret().map(secrets::find),
+                    Optional.of("openid email profile").filter(_ -> !one.matchesSub())))
         .toList();
   }
 
@@ -61,12 +69,13 @@ public final class OidcLogins {
                           RunbookError.UNAUTHENTICATED, Text.of("session.expired")));
       return Optional.of(only(login, login.members(api, people)));
     }
-    return verified(token)
-        .map(
-            found ->
-                only(
-                    found.login(),
-                    Stream.concat(found.login().members(api, people), clients(found))));
+    return verified(token, false)
+        .map(found -> only(found, Stream.concat(members(found), clients(found))));
+  }
+
+  /** The member whose ID token Temporal's Web UI has passed on; empty for what is no JWT. */
+  Optional<String> userOfWebUi(String token) {
+    return verified(token, true).map(found -> only(found, members(found)));
   }
 
   /**
@@ -75,35 +84,17 @@ public final class OidcLogins {
    * @throws RunbookException {@code NOT_ALLOWED} for any other token: no session prolongs itself
    */
   public SessionAnswer begin(String token) {
-    OidcLogin login =
-        verified(token)
+    VerifiedToken found =
+        verified(token, false)
             .orElseThrow(
-                () -> new RunbookException(RunbookError.NOT_ALLOWED, Text.of("session.person")))
-            .login();
-    String member = only(login, login.members(api, people));
+                () -> new RunbookException(RunbookError.NOT_ALLOWED, Text.of("session.person")));
+    OidcLogin login = found.login();
+    String member = only(found, members(found));
     Instant expires = login.at().plus(api.session());
     return new SessionAnswer(sessions.write(new Session(login, expires)), member, expires);
   }
 
-  private record Verified(ApiSettings.Issuer issuer, JWTClaimsSet claims) {
-    OidcLogin login() {
-      boolean proven = String.valueOf(claims.getClaim("email_verified")).equals("true");
-      return new OidcLogin(
-          issuer.url(),
-          issuer.audience(),
-          claims.getSubject(),
-          Optional.ofNullable(claims.getClaim("email")).filter(_ -> proven).map(Object::toString),
-          claims.getIssueTime().toInstant());
-    }
-
-    boolean says(ApiSettings.Claims wanted) {
-      return wanted.issuer().equals(issuer.name())
-          && wanted.values().entrySet().stream()
-              .allMatch(claim -> claim.getValue().equals(claims.getClaim(claim.getKey())));
-    }
-  }
-
-  private Optional<Verified> verified(String token) {
+  private Optional<VerifiedToken> verified(String token, boolean ofWebUi) {
     if (!token.startsWith("ey") || !token.contains(".")) {
       return Optional.empty();
     }
@@ -112,22 +103,47 @@ public final class OidcLogins {
       JWTClaimsSet said = jwt.getJWTClaimsSet();
       OpenIdProvider provider =
           providers.stream()
-              .filter(one -> one.isNamedIn(said))
+              .filter(one -> one.isNamedIn(said, ofWebUi))
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      OpenIdProvider.refused(
-                          "its issuer and audience are not under api.issuers in tasuki.yml"));
-      return Optional.of(new Verified(provider.issuer(), provider.verified(jwt, api.session())));
+              .orElseThrow(() -> ofNoIssuer(said));
+      return Optional.of(
+          new VerifiedToken(provider.issuer(), provider.verified(jwt, api.session())));
     } catch (ParseException e) {
       throw OpenIdProvider.refused("it is no signed JWT");
     }
   }
 
-  private Stream<String> clients(Verified token) {
+  private static RunbookException ofNoIssuer(JWTClaimsSet said) {
+    Text has =
+        Text.of(
+            "oidc.has",
+            Bounded.line(String.valueOf(said.getIssuer()), 200),
+            Bounded.line(
+                String.join(", ", said.getAudience().stream().map(String::valueOf).toList()), 200));
+    return refused(List.of(Text.of("oidc.issuer"), has));
+  }
+
+  private static RunbookException refused(List<Text> reasons) {
+    return new RunbookException(
+        RunbookError.UNAUTHENTICATED, Text.of("oidc.refused", Text.join("; ", reasons)));
+  }
+
+  private Stream<String> members(VerifiedToken token) {
+    return token.login().members(api, people);
+  }
+
+  private Stream<String> clients(VerifiedToken token) {
     return api.clients().values().stream()
         .filter(client -> client.oidc().filter(token::says).isPresent())
         .map(client -> ApiSettings.CLIENT + client.name());
+  }
+
+  private static String only(VerifiedToken token, Stream<String> found) {
+    List<String> names = found.toList();
+    if (names.isEmpty() && token.issuer().knowsPeople()) {
+      throw refused(token.whyNoMember());
+    }
+    return only(token.login(), names.stream());
   }
 
   private static String only(OidcLogin login, Stream<String> found) {

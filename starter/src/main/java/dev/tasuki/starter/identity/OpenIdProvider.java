@@ -31,6 +31,7 @@ import java.net.URL;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Date;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -74,8 +75,7 @@ final class OpenIdProvider {
         new DefaultJOSEObjectTypeVerifier<>(
             JOSEObjectType.JWT, new JOSEObjectType("at+jwt"), null));
     processor.setJWTClaimsSetVerifier(
-        new DefaultJWTClaimsVerifier<>(
-            issuer.audience(), new JWTClaimsSet.Builder().issuer(issuer.url()).build(), Set.of()) {
+        new DefaultJWTClaimsVerifier<>(new JWTClaimsSet.Builder().build(), Set.of()) {
           @Override
           protected Date currentTime() {
             return Date.from(clock.instant());
@@ -87,10 +87,13 @@ final class OpenIdProvider {
     return issuer;
   }
 
-  /** Whether claims that nobody has checked say that they are of this provider. */
-  boolean isNamedIn(JWTClaimsSet claims) {
-    return issuer.url().equals(claims.getIssuer())
-        && claims.getAudience().contains(issuer.audience());
+  /** The check of issuer and audience, which {@link #verified} relies on. */
+  boolean isNamedIn(JWTClaimsSet claims, boolean ofWebUi) {
+    List<String> audience = claims.getAudience();
+    return claims.getIssuer() != null
+        && issuer.isSpelled(claims.getIssuer())
+        && (audience.contains(issuer.audience())
+            || (ofWebUi && issuer.webUiAudience().filter(audience::contains).isPresent()));
   }
 
   /**
@@ -151,7 +154,7 @@ final class OpenIdProvider {
     JsonNode discovery = Json.mapper().readTree(answer.getContent());
     try {
       URI keys = new URI(discovery.path("jwks_uri").asText());
-      if (!discovery.path("issuer").asText().equals(issuer.url()) || !PrivateUrls.isPrivate(keys)) {
+      if (!issuer.isSpelled(discovery.path("issuer").asText()) || !PrivateUrls.isPrivate(keys)) {
         throw new IOException("its discovery names another issuer, or keys without https");
       }
       return http.retrieveResource(keys.toURL());

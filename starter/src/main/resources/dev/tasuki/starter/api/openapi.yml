@@ -1191,6 +1191,8 @@ components:
         name: { type: string }
         url: { type: string }
         clientId: { type: string }
+        publicClientSecret: { type: string }
+        scope: { type: string }
     SessionAnswer:
       type: object
       required: [token, person, expires]
