@@ -14,6 +14,8 @@ import dev.tasuki.configuration.policy.ChannelsReader;
 import dev.tasuki.configuration.policy.FreezesReader;
 import dev.tasuki.configuration.policy.MembersReader;
 import dev.tasuki.configuration.policy.PolicyReader;
+import dev.tasuki.configuration.reload.FileVersion;
+import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.KeysReader;
 import dev.tasuki.configuration.systems.ProbesReader;
@@ -22,7 +24,6 @@ import dev.tasuki.configuration.targets.Environments;
 import dev.tasuki.configuration.targets.PodWorkReader;
 import dev.tasuki.configuration.targets.RingsReader;
 import dev.tasuki.configuration.targets.TargetsReader;
-import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
@@ -83,7 +84,7 @@ public final class ConfigurationReader {
     Problems problems = new Problems();
     Path folder = file.toAbsolutePath().normalize().getParent();
     Optional<SourceText> text = SourceText.read(file, problems);
-    String digest = Json.digestOfText(text.map(SourceText::content).orElse(""));
+    String content = text.map(SourceText::content).orElse("");
     Optional<TasukiConfiguration> configuration =
         text.flatMap(source -> root(source, problems))
             .map(root -> EnvironmentOverrides.apply(root, environment, problems))
@@ -92,7 +93,7 @@ public final class ConfigurationReader {
                     bind(
                         root,
                         folder == null ? file.toAbsolutePath() : folder,
-                        digest,
+                        FileVersion.of(content, root),
                         environment,
                         problems));
     return new Loaded(
@@ -110,18 +111,22 @@ public final class ConfigurationReader {
   }
 
   private static Optional<TasukiConfiguration> bind(
-      YamlNode root, Path folder, String digest, Map<String, String> variables, Problems problems) {
+      YamlNode root,
+      Path folder,
+      FileVersion version,
+      Map<String, String> variables,
+      Problems problems) {
     return MappingReader.of(root, "tasuki.yml", problems)
         .map(
             yaml ->
                 Binder.file(
                     yaml,
                     folder,
-                    in -> configuration(in, Environments.of(root), digest, variables)));
+                    in -> configuration(in, Environments.of(root), version, variables)));
   }
 
   private static TasukiConfiguration configuration(
-      Binder in, Environments environments, String digest, Map<String, String> variables) {
+      Binder in, Environments environments, FileVersion version, Map<String, String> variables) {
     Listen starter = in.section("starter", ConfigurationReader::starter);
     boolean bundled = in.yaml().find("runbooks").orElse(null) instanceof Mapping;
     TargetsReader targets = new TargetsReader(environments);
@@ -145,8 +150,13 @@ public final class ConfigurationReader {
             clusters,
             accounts,
             new RingsReader(accounts, clusters, targets.units()).rings(in),
-            people,
-            in.optional("policy", PolicyReader::policy).orElse(PolicyReader.SHIPPED),
+            new LiveSettings(
+                new LiveSettings.Sections(
+                    people,
+                    in.optional("policy", PolicyReader::policy).orElse(PolicyReader.SHIPPED),
+                    in.section("api", ApiReader::api),
+                    IncidentsReader.incidents(in, people, targets.forDrills())),
+                version),
             in.optional("slack", ChannelsReader::slack),
             in.section("pager", pager -> pager.value("api", ValueForms::baseUrl)).orElse(PAGER_API),
             ChannelsReader.alerts(in),
@@ -155,8 +165,7 @@ public final class ConfigurationReader {
             evidence,
             keys,
             in.optional(
-                "journal",
-                journal -> JournalSettingsReader.journal(journal, keys, evidence, digest)),
+                "journal", journal -> JournalSettingsReader.journal(journal, keys, evidence)),
             in.yaml().word("language", LANGUAGES).orElse(Locale.ENGLISH),
             zone,
             bundled
@@ -164,13 +173,11 @@ public final class ConfigurationReader {
                 : Optional.empty(),
             in.named("freezes", "a freeze", "the freeze ", FreezesReader::freeze),
             in.section("storms", StormsReader::storms),
-            in.section("api", ApiReader::api),
             in.optional("readiness", ReadinessReader::readiness),
             in.section("pods", PodWorkReader::pods),
             SystemsReader.systems(in, outbound.allowLoopback()),
             in.section("probes", ProbesReader::probes),
-            outbound.settings(),
-            IncidentsReader.incidents(in, people, targets.forDrills()));
+            outbound.settings());
 
     if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {
       in.refuse(

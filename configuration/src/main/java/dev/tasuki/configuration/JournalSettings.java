@@ -14,15 +14,13 @@ import java.util.SortedMap;
  * @param verifying public keys of its writers by id, in base64; none of them is a starter's
  * @param holds whether runs wait while the store is away
  * @param spool folder in which entries wait for the store; absent: they wait in memory
- * @param fileDigest of the text of this tasuki.yml
  */
 public record JournalSettings(
     Location location,
     Optional<Keys.Signing> signing,
     SortedMap<String, String> verifying,
     boolean holds,
-    Optional<Path> spool,
-    String fileDigest) {
+    Optional<Path> spool) {
   public JournalSettings {
     verifying = TasukiConfiguration.sorted(verifying);
   }

@@ -25,7 +25,7 @@ final class JournalSettingsReader {
 
   private JournalSettingsReader() {}
 
-  static JournalSettings journal(Binder in, Keys keys, Optional<Path> evidence, String fileDigest) {
+  static JournalSettings journal(Binder in, Keys keys, Optional<Path> evidence) {
     List<JournalSettings.Location> stores = new ArrayList<>();
     in.value("folder", ValueForms::path).map(JournalSettings.InFolder::new).ifPresent(stores::add);
     in.optional("s3", JournalSettingsReader::s3).ifPresent(stores::add);
@@ -56,8 +56,7 @@ final class JournalSettingsReader {
             .word("when-away", new TreeMap<>(Map.of("hold", true, "go-on", false)))
             .orElse(true),
         in.value("spool", ValueForms::path)
-            .or(() -> evidence.map(folder -> folder.resolve("journal-spool"))),
-        fileDigest);
+            .or(() -> evidence.map(folder -> folder.resolve("journal-spool"))));
   }
 
   private static JournalSettings.InS3 s3(Binder in) {

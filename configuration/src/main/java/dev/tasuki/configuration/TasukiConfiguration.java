@@ -10,6 +10,7 @@ import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.configuration.policy.SlackRouting;
 import dev.tasuki.configuration.policy.Substitute;
 import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.systems.NamedSystems;
@@ -51,6 +52,8 @@ import java.util.stream.Stream;
  * @param language of what many users read at one place, Slack and the Temporal Web UI: English or
  *     Japanese
  * @param zone of the times that are written once for many readers, in the Temporal Web UI
+ * @param live the sections that are reloaded; the accessors of this record give them as they are
+ *     now
  * @param pods what may be run within clusters
  */
 public record TasukiConfiguration(
@@ -61,8 +64,7 @@ public record TasukiConfiguration(
     SortedMap<String, Cluster> clusters,
     SortedMap<String, Account> accounts,
     SortedMap<String, Ring> rings,
-    People people,
-    Policy policy,
+    LiveSettings live,
     Optional<Slack> slack,
     String pagerApi,
     SortedMap<String, Integration> alerts,
@@ -76,13 +78,11 @@ public record TasukiConfiguration(
     Optional<Path> bundle,
     SortedMap<String, Freeze> freezes,
     Storms storms,
-    ApiSettings api,
     Optional<ReadinessSettings> readiness,
     PodWork pods,
     NamedSystems systems,
     ProbeSettings probes,
-    OutboundSettings outbound,
-    IncidentSettings incidents) {
+    OutboundSettings outbound) {
   public TasukiConfiguration {
     runbooks = List.copyOf(runbooks);
     clusters = sorted(clusters);
@@ -90,6 +90,22 @@ public record TasukiConfiguration(
     rings = sorted(rings);
     alerts = sorted(alerts);
     freezes = sorted(freezes);
+  }
+
+  public People people() {
+    return live.people();
+  }
+
+  public Policy policy() {
+    return live.written().policy();
+  }
+
+  public ApiSettings api() {
+    return live.written().api();
+  }
+
+  public IncidentSettings incidents() {
+    return live.written().incidents();
   }
 
   public static <V> SortedMap<String, V> sorted(SortedMap<String, V> map) {

@@ -3,6 +3,7 @@ package dev.tasuki.starter;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.reload.ConfigurationWatch;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -13,6 +14,7 @@ import java.net.BindException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,6 +50,12 @@ public final class StarterApplication {
       System.exit(WRONG);
       return;
     }
+    new ConfigurationWatch(
+            file.get(),
+            new TreeMap<>(System.getenv()),
+            loaded.configuration().get().live(),
+            InstantSource.system())
+        .begin(LOG::warn, LOG::error);
     System.exit(run(loaded.configuration().get()));
   }
 

@@ -68,7 +68,7 @@ final class StarterBeans {
 
   @Singleton
   Allowances allowances(TasukiConfiguration configuration) {
-    return new Allowances(configuration.policy().may(), configuration.api());
+    return Allowances.of(configuration);
   }
 
   @Singleton

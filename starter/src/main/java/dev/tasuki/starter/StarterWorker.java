@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +49,7 @@ final class StarterWorker {
   private final ScheduledExecutorService rounds =
       new ScheduledThreadPoolExecutor(
           1, Thread.ofPlatform().name("tasuki-schedules").daemon().factory());
-  private final boolean hasWork;
+  private final BooleanSupplier hasWork;
   private final ScheduleKeeper keeper;
   private final TemporalIncidents incidents;
   private final Supplier<WorkerFactory> factory;
@@ -67,8 +68,10 @@ final class StarterWorker {
       Provider<IncidentDiagnoses> diagnoses) {
     this.incidents = incidents;
     this.hasWork =
-        configuration.api().clients().values().stream().anyMatch(one -> one.callback().isPresent())
-            || !configuration.incidents().drillTargets().isEmpty();
+        () ->
+            configuration.api().clients().values().stream()
+                    .anyMatch(one -> one.callback().isPresent())
+                || !configuration.incidents().drillTargets().isEmpty();
     this.keeper = keeper;
     this.factory =
         () ->
@@ -116,7 +119,7 @@ final class StarterWorker {
 
   private void round() {
     try {
-      if (hasWork || workers.isPresent() || incidents.any()) {
+      if (hasWork.getAsBoolean() || workers.isPresent() || incidents.any()) {
         poll();
       }
       keeper.keep(this::poll);

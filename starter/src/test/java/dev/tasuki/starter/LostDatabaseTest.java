@@ -158,8 +158,7 @@ final class LostDatabaseTest {
                 new Keys.Signing(KEY.id(), new SecretReference("file:" + folder.resolve("key")))),
             new TreeMap<>(Map.of(KEY.id(), KEY.publicText())),
             true,
-            Optional.empty(),
-            "");
+            Optional.empty());
     return new TasukiConfiguration(
         it.temporal(),
         it.links(),
@@ -168,8 +167,7 @@ final class LostDatabaseTest {
         it.clusters(),
         it.accounts(),
         it.rings(),
-        it.people(),
-        it.policy(),
+        it.live(),
         it.slack(),
         it.pagerApi(),
         it.alerts(),
@@ -183,12 +181,10 @@ final class LostDatabaseTest {
         it.bundle(),
         it.freezes(),
         it.storms(),
-        it.api(),
         it.readiness(),
         it.pods(),
         it.systems(),
         it.probes(),
-        it.outbound(),
-        it.incidents());
+        it.outbound());
   }
 }

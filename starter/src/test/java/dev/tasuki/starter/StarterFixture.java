@@ -9,6 +9,7 @@ import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
@@ -312,18 +313,22 @@ final class StarterFixture implements AutoCloseable {
         clusters,
         new TreeMap<>(),
         new TreeMap<>(),
-        new TasukiConfiguration.People(members, groups),
-        new TasukiConfiguration.Policy(
-            List.of(),
-            List.of(
-                new TasukiConfiguration.Allowance(
-                    List.of("execute"),
+        new LiveSettings(
+            new LiveSettings.Sections(
+                new TasukiConfiguration.People(members, groups),
+                new TasukiConfiguration.Policy(
                     List.of(),
-                    List.of(),
-                    List.of("@sre", "alert:am", "alert:am-careful")),
-                new TasukiConfiguration.Allowance(
-                    List.of("command"), List.of(), List.of(), List.of("@sre"))),
-            Optional.empty()),
+                    List.of(
+                        new TasukiConfiguration.Allowance(
+                            List.of("execute"),
+                            List.of(),
+                            List.of(),
+                            List.of("@sre", "alert:am", "alert:am-careful")),
+                        new TasukiConfiguration.Allowance(
+                            List.of("command"), List.of(), List.of(), List.of("@sre"))),
+                    Optional.empty()),
+                ApiSettings.NONE,
+                IncidentSettings.DEFAULT)),
         slack,
         "http://127.0.0.1:1",
         alerts,
@@ -337,13 +342,11 @@ final class StarterFixture implements AutoCloseable {
         Optional.empty(),
         new TreeMap<>(),
         storms,
-        ApiSettings.NONE,
         Optional.empty(),
         PodWork.NONE,
         NamedSystems.NONE,
         ProbeSettings.NONE,
-        OutboundSettings.UNSET,
-        IncidentSettings.DEFAULT);
+        OutboundSettings.UNSET);
   }
 
   static Keys keys() {

@@ -222,7 +222,7 @@ final class HandlerFactory {
       slackApi = Optional.of(api);
       MessageContext around =
           new MessageContext(
-              new Mentions(configuration.people(), configuration.policy(), InstantSource.system()),
+              new Mentions(configuration, InstantSource.system()),
               new WebUi(configuration)::of,
               pager::run);
       engine.add(

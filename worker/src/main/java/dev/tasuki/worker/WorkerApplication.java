@@ -3,6 +3,7 @@ package dev.tasuki.worker;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.reload.ConfigurationWatch;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -13,14 +14,18 @@ import io.micronaut.runtime.server.EmbeddedServer;
 import java.io.PrintStream;
 import java.net.BindException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The worker: {@code --config FILE}, or {@code TASUKI_CONFIG}. */
 public final class WorkerApplication {
+  private static final Logger LOG = LoggerFactory.getLogger(WorkerApplication.class);
   private static final String CONFIG = "--config";
   private static final int WRONG_USAGE = 2;
   private static final int UNREACHABLE = 3;
@@ -67,6 +72,11 @@ public final class WorkerApplication {
     }
     Optional<ApplicationContext> context =
         start(loaded.configuration().get(), Secrets.ofThisProcess(), verifier, err, more);
+    if (context.isPresent()) {
+      new ConfigurationWatch(
+              file.get(), environment, loaded.configuration().get().live(), InstantSource.system())
+          .begin(LOG::warn, LOG::error);
+    }
     context.ifPresent(
         running ->
             Runtime.getRuntime().addShutdownHook(new Thread(running::close, "tasuki-shutdown")));

@@ -5,10 +5,12 @@ import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.WorkerSettings;
+import dev.tasuki.configuration.reload.FileState;
 import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.CheckupRounds;
 import dev.tasuki.protocol.doctor.Checkups;
+import dev.tasuki.protocol.doctor.ConfigurationHealth;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.protocol.doctor.PayloadCheckup;
@@ -44,6 +46,7 @@ final class WorkerCheckups {
   private final CheckupRounds needed;
   private final CheckupRounds missed;
   private final SharingWatch sharing;
+  private final ConfigurationHealth file;
   private final SwitchWatch switches;
 
   WorkerCheckups(
@@ -55,6 +58,7 @@ final class WorkerCheckups {
       SwitchWatch switches,
       HistoryProtection protection) {
     this.sharing = sharing;
+    this.file = new ConfigurationHealth(configuration.live());
     this.switches = switches;
     Checkups checkups = new Checkups(LONGEST, Locale.ENGLISH);
     this.needed =
@@ -89,6 +93,10 @@ final class WorkerCheckups {
     missed.begin(SELDOM);
   }
 
+  FileState file() {
+    return file.live().state();
+  }
+
   /** What keeps the worker from working. */
   Stream<Diagnosis> broken() {
     return wrong(Condition.BROKEN);
@@ -101,7 +109,10 @@ final class WorkerCheckups {
 
   /** What is followed all the time, and needs no round of checks. */
   private List<Diagnosis> watched() {
-    return Stream.concat(sharing.differences().stream(), switches.warning().stream()).toList();
+    return Stream.concat(
+            Stream.concat(file.problems().stream(), sharing.differences().stream()),
+            switches.warning().stream())
+        .toList();
   }
 
   private Stream<Diagnosis> wrong(Condition condition) {

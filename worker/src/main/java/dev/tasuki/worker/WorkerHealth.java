@@ -1,5 +1,6 @@
 package dev.tasuki.worker;
 
+import dev.tasuki.configuration.reload.FileState;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import java.util.List;
 import java.util.Locale;
@@ -9,9 +10,11 @@ import java.util.stream.Stream;
  * The answer to whoever asks how the worker is.
  *
  * @param missing what keeps it from working, with its fix
+ * @param configuration which tasuki.yml is in force
  * @param warnings what only some runs will miss
  */
-record WorkerHealth(String status, List<String> missing, List<String> warnings) {
+record WorkerHealth(
+    String status, List<String> missing, List<String> warnings, FileState configuration) {
   private static final String NOT_READY = "not-ready";
 
   static WorkerHealth of(Polling polling, WorkerCheckups rounds) {
@@ -23,7 +26,8 @@ record WorkerHealth(String status, List<String> missing, List<String> warnings) 
             ? NOT_READY
             : state.name().toLowerCase(Locale.ROOT),
         missing,
-        rounds.degraded().map(Diagnosis::line).toList());
+        rounds.degraded().map(Diagnosis::line).toList(),
+        rounds.file());
   }
 
   /** Whether the worker asks for work and can do it. */

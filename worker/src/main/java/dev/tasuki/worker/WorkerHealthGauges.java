@@ -1,6 +1,7 @@
 package dev.tasuki.worker;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.protocol.doctor.ConfigurationHealth;
 import dev.tasuki.protocol.doctor.HealthMetric;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -12,6 +13,9 @@ import java.util.stream.Stream;
 final class WorkerHealthGauges {
   WorkerHealthGauges(
       TasukiConfiguration configuration, WorkerCheckups checkups, MeterRegistry meters) {
+    for (ConfigurationHealth.Metric one : new ConfigurationHealth(configuration.live()).metrics()) {
+      Gauge.builder(one.name(), one.value()).description(one.description()).register(meters);
+    }
     HealthMetric metric =
         new HealthMetric(
             configuration.clusters().keySet(),

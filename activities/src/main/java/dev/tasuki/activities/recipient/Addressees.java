@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -20,10 +21,19 @@ import java.util.stream.Stream;
  *
  * @param language of those who have none of their own
  */
-public record Addressees(People people, Locale language, InstantSource clock) {
+public record Addressees(Supplier<People> current, Locale language, InstantSource clock) {
   public static final Addressees NOBODY =
       new Addressees(
           new People(new TreeMap<>(), new TreeMap<>()), Locale.ENGLISH, InstantSource.system());
+
+  /** Among members who never change. */
+  public Addressees(People people, Locale language, InstantSource clock) {
+    this(() -> people, language, clock);
+  }
+
+  public People people() {
+    return current.get();
+  }
 
   /** Persons, and the members of groups with those who stand in for them; each once, by name. */
   public List<Member> of(List<String> names, Target target) {
@@ -35,7 +45,7 @@ public record Addressees(People people, Locale language, InstantSource clock) {
   }
 
   public Member person(String name) {
-    return Optional.ofNullable(people.members().get(name)).orElseThrow(() -> unknown(name));
+    return Optional.ofNullable(people().members().get(name)).orElseThrow(() -> unknown(name));
   }
 
   public boolean readsJapanese(Member member) {
@@ -43,6 +53,7 @@ public record Addressees(People people, Locale language, InstantSource clock) {
   }
 
   private Stream<Member> group(String name, Target target) {
+    People people = people();
     String role = people.roles().getOrDefault(name, name);
     String group = role.equals("@owner") ? target.owner() : role;
     if (!people.groups().containsKey(group)) {

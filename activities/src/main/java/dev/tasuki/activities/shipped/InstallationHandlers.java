@@ -84,7 +84,7 @@ public record InstallationHandlers(
     return new InstallationHandlers(
         configuration.probes(),
         secrets,
-        new Addressees(configuration.people(), configuration.language(), InstantSource.system()),
+        new Addressees(configuration::people, configuration.language(), InstantSource.system()),
         () -> Library.load(configuration, StandardCatalogue.get()),
         freezes,
         places,

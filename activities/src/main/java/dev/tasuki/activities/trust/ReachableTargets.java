@@ -2,6 +2,7 @@ package dev.tasuki.activities.trust;
 
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
@@ -14,6 +15,7 @@ import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.message.Text;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -59,7 +61,7 @@ public final class ReachableTargets implements Trust.TargetRule {
     if (requester.name().startsWith(ALERT)) {
       checkIntegration(requester.name().substring(ALERT.length()), name, place);
     }
-    Allowances allowances = new Allowances(configuration.policy().may(), configuration.api());
+    Allowances allowances = Allowances.of(configuration);
     allowances.checkTarget(requester, name);
     if (!allowances.may(requester, Verb.EXECUTE, runbook, environment)) {
       Verb reading = signed.mode() == Mode.DRY_RUN ? Verb.DRY_RUN : Verb.DIAGNOSE;
@@ -76,6 +78,27 @@ public final class ReachableTargets implements Trust.TargetRule {
   public void checkSystem(
       StartRecord signed, String action, Target target, Map<String, Object> input) {
     drills.checkSystem(signed, action, target, input);
+  }
+
+  /**
+   * Judges a change that nobody approved, and that rests on the requester's word alone. A file
+   * without members says nothing about who has left.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED} if that member or client has been removed
+   */
+  @Override
+  public void checkRequester(StartRecord signed) {
+    String name = signed.requester().name();
+    Set<String> members = configuration.people().members().keySet();
+    boolean gone =
+        Allowances.isClient(signed.requester())
+            ? configuration.api().client(name).isEmpty()
+            : name.matches(ValueForms.LOWER_CASE_ID)
+                && !members.isEmpty()
+                && !members.contains(name);
+    if (gone) {
+      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("requester.gone", name));
+    }
   }
 
   private String environment(TargetKind kind, String name) {

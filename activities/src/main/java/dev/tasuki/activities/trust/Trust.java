@@ -42,6 +42,9 @@ public final class Trust implements Credentials {
     /** As {@link ReachableTargets#checkSystem}; a rule that knows no drills has nothing to say. */
     default void checkSystem(
         StartRecord signed, String action, Target target, Map<String, Object> input) {}
+
+    /** As {@link ReachableTargets#checkRequester}. */
+    default void checkRequester(StartRecord signed) {}
   }
 
   /** As {@link CurrentApprovers#of}. */
@@ -102,6 +105,9 @@ public final class Trust implements Credentials {
     WrittenStep written = WrittenStep.of(origin.runbook(), call, facts.action(), changed);
     Risk risk = stricter(facts.risk(), stricter(written.risk(), call.risk()));
     List<String> approvers = approvals.check(call, facts.action(), risk, origin.start(), changed);
+    if (approvers.isEmpty() && !written.aside()) {
+      reachable.checkRequester(lineage.signed(caller));
+    }
     return new Proven(
         written.aside(),
         origin.start().requester().name(),

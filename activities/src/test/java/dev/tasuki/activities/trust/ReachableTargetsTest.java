@@ -97,4 +97,37 @@ class ReachableTargetsTest {
                 new ReachableTargets(configuration).check(signed, "audit", kind, claimed, changes));
     assertThat(thrown == null ? null : ((RunbookException) thrown).error()).isEqualTo(expected);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "taro,",
+    "alert:main,",
+    "schedule:audit,",
+    "ichiro,NOT_ALLOWED",
+    "api:ci,NOT_ALLOWED"
+  })
+  void aRunOfARemovedMemberOrClientMakesNoUnapprovedChange(
+      String who, @Nullable RunbookError expected, @TempDir Path folder) throws IOException {
+    TasukiConfiguration configuration =
+        ConfigurationReader.read(
+                Files.writeString(folder.resolve("tasuki.yml"), CONFIGURATION), new TreeMap<>())
+            .configuration()
+            .orElseThrow();
+    StartRecord signed =
+        new StartRecord(
+            "run",
+            "",
+            new TreeMap<>(),
+            Target.none(),
+            new Person(who, List.of()),
+            Mode.EXECUTE,
+            "",
+            Optional.empty(),
+            Instant.EPOCH);
+
+    Throwable thrown =
+        catchThrowable(() -> new ReachableTargets(configuration).checkRequester(signed));
+
+    assertThat(thrown == null ? null : ((RunbookException) thrown).error()).isEqualTo(expected);
+  }
 }

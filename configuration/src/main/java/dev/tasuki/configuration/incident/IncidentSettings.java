@@ -44,6 +44,19 @@ public record IncidentSettings(
     drillTargets = Collections.unmodifiableSortedSet(new TreeSet<>(drillTargets));
   }
 
+  /** The same with the other's rules for each severity. */
+  public IncidentSettings withSeveritiesOf(IncidentSettings other) {
+    IncidentRules next =
+        new IncidentRules(
+            other.rules.severities(),
+            rules.reporting(),
+            rules.csirt(),
+            rules.silentCommander(),
+            rules.longestCommand());
+    return new IncidentSettings(
+        next, drillTargets, drillOrganisers, model, tickets, pager, channelPrefix);
+  }
+
   /** Whether a drill may touch the cluster or account of this name. */
   public boolean forDrills(String target) {
     return drillTargets.contains(target);

@@ -3,6 +3,7 @@ package dev.tasuki.journal.store;
 import dev.tasuki.configuration.JournalSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Release;
+import dev.tasuki.configuration.reload.FileState;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.chain.ChainedJournal;
 import dev.tasuki.journal.chain.JournalIds;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** Opens the journal that a tasuki.yml names. */
 public final class Journals {
@@ -38,7 +40,7 @@ public final class Journals {
   }
 
   /**
-   * The journal of a process, whose first entry is the configuration.
+   * The journal of a process, whose first entry is the configuration. Each reload adds one.
    *
    * @param role {@code starter} or {@code worker}
    * @throws RunbookException {@code KEY_UNUSABLE}, {@code SECRET_UNRESOLVED}
@@ -60,14 +62,30 @@ public final class Journals {
             clock);
     Journal journal =
         new ChainedJournal(store(settings.location(), secrets), writer, settings.spool());
-    journal.keep(
-        JournalEntry.of(
-            "configuration",
-            clock.instant(),
-            "",
-            name + " " + settings.fileDigest(),
-            details(configuration, settings)));
+    Consumer<FileState> keep =
+        state -> journal.keep(entry(name, state, details(configuration, settings, state), clock));
+    configuration.live().onChange(keep);
+    keep.accept(configuration.live().state());
     return journal;
+  }
+
+  private static JournalEntry entry(
+      String process, FileState state, Map<String, Object> details, InstantSource clock) {
+    Map<String, Object> all = new TreeMap<>(details);
+    StringBuilder text = new StringBuilder(process + " " + state.inForce());
+    state.reloaded().ifPresent(_ -> text.append(" reloaded"));
+    state
+        .refused()
+        .ifPresent(
+            why -> {
+              all.put("refused", why);
+              text.append("; a changed file is refused: ").append(why);
+            });
+    if (!state.needsRestart().isEmpty()) {
+      all.put("needsRestart", state.needsRestart());
+      text.append("; needs a restart: ").append(String.join(", ", state.needsRestart()));
+    }
+    return JournalEntry.of("configuration", clock.instant(), "", text.toString(), all);
   }
 
   /** The ids that the journal has; it begins to read them at once. */
@@ -89,9 +107,14 @@ public final class Journals {
 
   /** What says who may do what. Tokens, addresses and references to secrets stay out. */
   private static Map<String, Object> details(
-      TasukiConfiguration configuration, JournalSettings settings) {
+      TasukiConfiguration configuration, JournalSettings settings, FileState state) {
     Map<String, Object> groups = new TreeMap<>();
-    configuration.people().groups().forEach((name, group) -> groups.put(name, group.members()));
+    configuration
+        .live()
+        .written()
+        .people()
+        .groups()
+        .forEach((name, group) -> groups.put(name, group.members()));
     Map<String, Object> environments = new TreeMap<>();
     configuration
         .clusters()
@@ -101,7 +124,9 @@ public final class Journals {
         .forEach((name, account) -> environments.put(name, account.environment()));
     return Map.of(
         "file",
-        settings.fileDigest(),
+        state.inForce(),
+        "members",
+        List.copyOf(configuration.people().members().keySet()),
         "version",
         Release.VERSION,
         "policy",

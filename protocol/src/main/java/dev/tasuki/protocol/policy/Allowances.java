@@ -1,6 +1,7 @@
 package dev.tasuki.protocol.policy;
 
 import dev.tasuki.configuration.ReadinessSettings;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Allowance;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.policy.Verb;
@@ -11,6 +12,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Who may do what with runs of which runbook where. Nobody may execute without a rule that says so.
@@ -19,8 +21,8 @@ import java.util.Optional;
  * no rule counts for it.
  */
 public final class Allowances {
-  private final List<Allowance> rules;
-  private final ApiSettings api;
+  private final Supplier<List<Allowance>> rules;
+  private final Supplier<ApiSettings> api;
 
   /** Under which no client of the API may do anything. */
   public Allowances(List<Allowance> rules) {
@@ -28,8 +30,17 @@ public final class Allowances {
   }
 
   public Allowances(List<Allowance> rules, ApiSettings api) {
+    this(() -> rules, () -> api);
+  }
+
+  private Allowances(Supplier<List<Allowance>> rules, Supplier<ApiSettings> api) {
+    this.rules = rules;
     this.api = api;
-    this.rules = List.copyOf(rules);
+  }
+
+  /** By the policy and the clients that are in force at each call. */
+  public static Allowances of(TasukiConfiguration configuration) {
+    return new Allowances(() -> configuration.policy().may(), configuration::api);
   }
 
   public static boolean isClient(Person person) {
@@ -73,7 +84,8 @@ public final class Allowances {
   private boolean mayName(Person person, String target) {
     return !isClient(person)
         || target.equals(Target.none().name())
-        || api.client(person.name())
+        || api.get()
+            .client(person.name())
             .filter(client -> client.targets().contains(target))
             .isPresent();
   }
@@ -85,7 +97,8 @@ public final class Allowances {
 
   public boolean may(Person person, Verb verb, String runbook, String environment) {
     if (isClient(person)) {
-      return api.client(person.name())
+      return api.get()
+          .client(person.name())
           .filter(client -> client.runbooks().contains(runbook))
           .filter(client -> verb == Verb.VIEW || client.modes().contains(verb.word()))
           .isPresent();
@@ -94,7 +107,7 @@ public final class Allowances {
       return verb == Verb.DIAGNOSE || verb == Verb.DRY_RUN;
     }
     List<Allowance> named =
-        rules.stream().filter(rule -> rule.verbs().contains(verb.word())).toList();
+        rules.get().stream().filter(rule -> rule.verbs().contains(verb.word())).toList();
     if (named.isEmpty() && verb != Verb.EXECUTE) {
       return true;
     }
@@ -114,7 +127,7 @@ public final class Allowances {
       return false;
     }
     List<Allowance> named =
-        rules.stream().filter(rule -> rule.verbs().contains(verb.word())).toList();
+        rules.get().stream().filter(rule -> rule.verbs().contains(verb.word())).toList();
     return (named.isEmpty() && verb != Verb.EXECUTE)
         || named.stream()
             .filter(

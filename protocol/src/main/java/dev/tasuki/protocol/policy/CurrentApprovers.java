@@ -12,12 +12,12 @@ import java.util.Optional;
 
 /** What a signed approval is still worth after tasuki.yml has changed. */
 public final class CurrentApprovers {
-  private final People people;
+  private final TasukiConfiguration configuration;
   private final Allowances allowances;
 
   public CurrentApprovers(TasukiConfiguration configuration) {
-    this.people = configuration.people();
-    this.allowances = new Allowances(configuration.policy().may());
+    this.configuration = configuration;
+    this.allowances = Allowances.of(configuration);
   }
 
   /**
@@ -27,20 +27,21 @@ public final class CurrentApprovers {
    * @param at when the person approved: the end of a shift or of a substitution voids nothing
    */
   public Optional<Person> of(Person signed, Instant at, String runbook, String environment) {
+    People people = configuration.people();
     if (!people.members().containsKey(signed.name())) {
       return Optional.empty();
     }
     List<String> listed = people.groupsOf(signed.name(), at);
     List<String> groups =
         signed.groups().stream()
-            .filter(group -> listed.contains(group) || keptElsewhere(group))
+            .filter(group -> listed.contains(group) || keptElsewhere(people, group))
             .toList();
     return Optional.of(new Person(signed.name(), groups))
         .filter(person -> allowances.may(person, Verb.DECIDE, runbook, environment));
   }
 
   /** The file does not say who is in a user group of Slack, or who commands an incident. */
-  private boolean keptElsewhere(String name) {
+  private static boolean keptElsewhere(People people, String name) {
     Group group = people.groups().get(name);
     return group == null ? name.equals(IncidentView.COMMANDER) : group.slackGroup().isPresent();
   }

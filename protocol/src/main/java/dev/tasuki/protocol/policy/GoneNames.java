@@ -18,15 +18,13 @@ import java.util.stream.Stream;
 /** Finds the members and groups that something stored waits for and tasuki.yml no longer has. */
 public final class GoneNames {
   private final TasukiConfiguration configuration;
-  private final People people;
+
   private final IncidentRights rights;
 
   public GoneNames(TasukiConfiguration configuration) {
     this.configuration = configuration;
-    this.people = configuration.people();
-    this.rights =
-        new IncidentRights(
-            new Allowances(configuration.policy().may()), new TargetLookup(configuration));
+
+    this.rights = new IncidentRights(Allowances.of(configuration), new TargetLookup(configuration));
   }
 
   /**
@@ -46,6 +44,7 @@ public final class GoneNames {
 
   /** In doubt the person can: a shift that has ended, or a user group of Slack, removes nobody. */
   boolean canCommand(String name, IncidentOpening opening, Instant now) {
+    People people = configuration.people();
     List<String> present = people.groupsOf(name, now);
     List<String> possible =
         people.groups().values().stream()
@@ -74,10 +73,11 @@ public final class GoneNames {
         .filter(group -> !vacant(group))
         .findFirst()
         .map(List::of)
-        .orElseGet(() -> List.copyOf(people.groups().keySet()));
+        .orElseGet(() -> List.copyOf(configuration.people().groups().keySet()));
   }
 
   private boolean vacant(String name) {
+    People people = configuration.people();
     Group group = people.groups().get(people.roles().getOrDefault(name, name));
     return group == null
         ? !people.members().containsKey(name)

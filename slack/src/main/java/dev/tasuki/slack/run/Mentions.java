@@ -1,5 +1,6 @@
 package dev.tasuki.slack.run;
 
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.configuration.TasukiConfiguration.People;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Calls users in Slack by name: those who may act, without those who are away and with those who
@@ -26,16 +28,22 @@ public final class Mentions {
   /** Of a larger group, some are called and the group is named. */
   private static final int MOST = 10;
 
-  private final People people;
+  private final Supplier<People> people;
   private final Allowances allowances;
   private final InstantSource clock;
   private final String commander;
 
   public Mentions(People people, Policy policy, InstantSource clock) {
-    this(people, new Allowances(policy.may()), clock, "");
+    this(() -> people, new Allowances(policy.may()), clock, "");
   }
 
-  private Mentions(People people, Allowances allowances, InstantSource clock, String commander) {
+  /** By the members and the policy that are in force at each call. */
+  public Mentions(TasukiConfiguration configuration, InstantSource clock) {
+    this(configuration::people, Allowances.of(configuration), clock, "");
+  }
+
+  private Mentions(
+      Supplier<People> people, Allowances allowances, InstantSource clock, String commander) {
     this.people = people;
     this.allowances = allowances;
     this.clock = clock;
@@ -70,13 +78,13 @@ public final class Mentions {
   String ordering(RunView view) {
     List<String> owners = owners(view);
     List<Member> near =
-        people.members().values().stream()
+        people.get().members().values().stream()
             .filter(member -> member.name().equals(view.requester().name()) || in(member, owners))
             .filter(member -> may(member, view))
             .toList();
     List<Member> called =
         near.isEmpty()
-            ? people.members().values().stream().filter(member -> may(member, view)).toList()
+            ? people.get().members().values().stream().filter(member -> may(member, view)).toList()
             : near;
     return text(owners, called);
   }
@@ -84,7 +92,7 @@ public final class Mentions {
   /** The groups, with {@code @}, behind the owners of a run's target. */
   List<String> behind(RunView view) {
     return owners(view).stream()
-        .flatMap(owner -> Optional.ofNullable(people.groups().get(owner)).stream())
+        .flatMap(owner -> Optional.ofNullable(people.get().groups().get(owner)).stream())
         .map(Group::escalatesTo)
         .filter(next -> !next.isEmpty())
         .toList();
@@ -100,18 +108,19 @@ public final class Mentions {
   }
 
   private List<Member> members(Collection<String> groups) {
-    return people.members().values().stream().filter(member -> in(member, groups)).toList();
+    return people.get().members().values().stream().filter(member -> in(member, groups)).toList();
   }
 
   private boolean in(Member member, Collection<String> groups) {
     return groups.contains(member.name())
         || (groups.contains(IncidentView.COMMANDER) && member.name().equals(commander))
-        || people.groupsOf(member.name(), clock.instant()).stream().anyMatch(groups::contains);
+        || people.get().groupsOf(member.name(), clock.instant()).stream()
+            .anyMatch(groups::contains);
   }
 
   private boolean may(Member member, RunView view) {
     return allowances.may(
-        new Person(member.name(), people.groupsOf(member.name(), clock.instant())),
+        new Person(member.name(), people.get().groupsOf(member.name(), clock.instant())),
         Verb.COMMAND,
         view.runbook(),
         view.target().environment());
@@ -129,7 +138,9 @@ public final class Mentions {
     groups.stream()
         .flatMap(
             name ->
-                Optional.ofNullable(people.groups().get(name)).flatMap(Group::slackGroup).stream())
+                Optional.ofNullable(people.get().groups().get(name))
+                    .flatMap(Group::slackGroup)
+                    .stream())
         .forEach(id -> words.add("<!subteam^" + id + ">"));
     if (words.isEmpty() || called.size() > MOST) {
       groups.forEach(group -> words.add(SlackText.line(group, 100)));

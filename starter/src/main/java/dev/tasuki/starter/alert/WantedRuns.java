@@ -48,7 +48,7 @@ final class WantedRuns {
   WantedRuns(TasukiConfiguration configuration, Runbooks runbooks) {
     this.runbooks = runbooks;
     this.targets = new ConfiguredTargets(configuration);
-    this.allowances = new Allowances(configuration.policy().may());
+    this.allowances = Allowances.of(configuration);
     this.names = new AlertTargets(configuration);
     this.places = new AlertPlaces(configuration);
     this.language = configuration.language();

@@ -25,6 +25,7 @@ import java.net.http.HttpResponse;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -37,7 +38,7 @@ public final class Callbacks implements CallbackWorkflow.Steps {
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(ANSWER).build();
-  private final ApiSettings api;
+  private final Supplier<ApiSettings> api;
   private final RunTimeline timeline;
   private final Runs runs;
   private final Secrets secrets;
@@ -51,7 +52,7 @@ public final class Callbacks implements CallbackWorkflow.Steps {
       Secrets secrets,
       Audit audit,
       Clock clock) {
-    this.api = configuration.api();
+    this.api = configuration::api;
     this.timeline = timeline;
     this.runs = runs;
     this.secrets = secrets;
@@ -85,7 +86,7 @@ public final class Callbacks implements CallbackWorkflow.Steps {
   private CallbackProgress tell(CallbackProgress at, RunTimeline.Entered state) {
     StartRecord start = timeline.start(at.run());
     Optional<ApiSettings.Callback> to =
-        api.client(start.requester().name()).flatMap(ApiSettings.Client::callback);
+        api.get().client(start.requester().name()).flatMap(ApiSettings.Client::callback);
     RunStateChange change =
         new RunStateChange(
             at.run(),

@@ -25,12 +25,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Starts by the API, with what holds in addition when another system asks. */
 @Singleton
 public final class ClientStarts {
-  private final ApiSettings api;
+  private final Supplier<ApiSettings> api;
   private final Runbooks runbooks;
   private final Runs runs;
   private final RunTimeline timeline;
@@ -46,7 +47,7 @@ public final class ClientStarts {
       Allowances allowances,
       WorkflowClient temporal,
       Audit audit) {
-    this.api = configuration.api();
+    this.api = configuration::api;
     this.runbooks = runbooks;
     this.runs = runs;
     this.timeline = timeline;
@@ -60,7 +61,7 @@ public final class ClientStarts {
    * returns.
    */
   public StartAnswer start(Person caller, StartRequest request, Optional<String> key) {
-    Optional<ApiSettings.Client> client = api.client(caller.name());
+    Optional<ApiSettings.Client> client = api.get().client(caller.name());
     if (client.isEmpty() || !client.get().runbooks().contains(request.runbook())) {
       return runs.start(caller, request, key);
     }

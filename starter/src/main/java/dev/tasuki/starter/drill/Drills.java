@@ -207,7 +207,7 @@ public final class Drills {
 
   private void check(Person person, DrillScenario scenario) {
     scenario.expected().runbooks().forEach(runbooks::get);
-    Allowances allowances = new Allowances(configuration.policy().may(), configuration.api());
+    Allowances allowances = Allowances.of(configuration);
     for (Inject inject : scenario.injects()) {
       if (inject instanceof Inject.Fault fault) {
         fault.starts().forEach(start -> runs.check(person, start));

@@ -1,5 +1,7 @@
 package dev.tasuki.starter.health;
 
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.protocol.doctor.ConfigurationHealth;
 import dev.tasuki.protocol.doctor.HealthMetric;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -9,7 +11,10 @@ import java.util.List;
 /** Exports what the starter's health reports. */
 @Context
 final class HealthGauges {
-  HealthGauges(Readiness readiness, MeterRegistry meters) {
+  HealthGauges(TasukiConfiguration configuration, Readiness readiness, MeterRegistry meters) {
+    for (ConfigurationHealth.Metric one : new ConfigurationHealth(configuration.live()).metrics()) {
+      Gauge.builder(one.name(), one.value()).description(one.description()).register(meters);
+    }
     HealthMetric metric = new HealthMetric(List.of(), readiness::problems);
     for (String part : metric.parts()) {
       Gauge.builder(HealthMetric.NAME, () -> metric.of(part))

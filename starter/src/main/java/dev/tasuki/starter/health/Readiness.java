@@ -4,6 +4,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.protocol.doctor.CheckupRounds;
 import dev.tasuki.protocol.doctor.Checkups;
+import dev.tasuki.protocol.doctor.ConfigurationHealth;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.protocol.doctor.PayloadCheckup;
@@ -45,6 +46,7 @@ public final class Readiness implements AutoCloseable {
   private final CheckupRounds store;
   private final CheckupRounds attributes;
   private final SharingWatch sharing;
+  private final ConfigurationHealth file;
   private final SwitchesWatch switches;
 
   public Readiness(
@@ -56,6 +58,7 @@ public final class Readiness implements AutoCloseable {
       SwitchesWatch switches,
       HistoryProtection protection) {
     this.sharing = sharing;
+    this.file = new ConfigurationHealth(configuration.live());
     this.switches = switches;
     this.configuration = configuration;
     this.runbooks = runbooks;
@@ -96,7 +99,8 @@ public final class Readiness implements AutoCloseable {
         Stream.of(wrong(Condition.DEGRADED), watched().stream(), runbooks.leftOut().stream())
             .flatMap(Function.identity())
             .map(Diagnosis::line)
-            .toList());
+            .toList(),
+        Optional.of(configuration.live().state()));
   }
 
   /** What is missing; empty when ready. */
@@ -118,7 +122,10 @@ public final class Readiness implements AutoCloseable {
 
   /** What is followed all the time, and needs no round of checks. */
   private List<Diagnosis> watched() {
-    return Stream.concat(sharing.differences().stream(), switches.warning().stream()).toList();
+    return Stream.concat(
+            Stream.concat(file.problems().stream(), sharing.differences().stream()),
+            switches.warning().stream())
+        .toList();
   }
 
   private Stream<Diagnosis> wrong(Condition condition) {

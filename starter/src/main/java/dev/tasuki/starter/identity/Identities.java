@@ -2,7 +2,6 @@ package dev.tasuki.starter.identity;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
-import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.TasukiConfiguration.Token;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.problem.RunbookError;
@@ -15,22 +14,18 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** The configured members and clients, found by what they show. */
 public final class Identities {
-  private final People people;
+  private final TasukiConfiguration configuration;
   private final Clock clock;
   private final OidcLogins logins;
-  private final List<Holder> holders = new ArrayList<>();
 
   public Identities(TasukiConfiguration configuration, OidcLogins logins, Clock clock) {
-    this.people = configuration.people();
+    this.configuration = configuration;
     this.logins = logins;
-    people.members().forEach((name, member) -> add(name, member.tokens()));
-    configuration
-        .api()
-        .clients()
-        .forEach((name, client) -> add(ApiSettings.CLIENT + name, client.tokens()));
+
     this.clock = clock;
   }
 
@@ -42,7 +37,7 @@ public final class Identities {
    */
   public Person byToken(String shown) {
     Optional<Holder> found = Optional.empty();
-    for (Holder one : holders) {
+    for (Holder one : holders()) {
       if (SecretComparison.hasHash(shown, one.token().hash())) {
         found = Optional.of(one);
       }
@@ -73,19 +68,28 @@ public final class Identities {
 
   /** The person behind a Slack user id, such as {@code U012AB3CD}; empty if nobody is. */
   public Optional<Person> bySlackUser(String user) {
-    return people.members().values().stream()
+    return configuration.people().members().values().stream()
         .filter(member -> member.slackUser().filter(user::equals).isPresent())
         .findFirst()
         .map(Member::name)
         .map(this::person);
   }
 
-  private void add(String name, List<Token> tokens) {
-    tokens.forEach(token -> holders.add(new Holder(name, token)));
+  /** Nothing is kept from one request to the next, so a token ends with the file that had it. */
+  private List<Holder> holders() {
+    List<Holder> holders = new ArrayList<>();
+    BiConsumer<String, List<Token>> add =
+        (name, tokens) -> tokens.forEach(token -> holders.add(new Holder(name, token)));
+    configuration.people().members().forEach((name, member) -> add.accept(name, member.tokens()));
+    configuration
+        .api()
+        .clients()
+        .forEach((name, client) -> add.accept(ApiSettings.CLIENT + name, client.tokens()));
+    return holders;
   }
 
   private Person person(String name) {
-    return new Person(name, people.groupsOf(name, clock.instant()));
+    return new Person(name, configuration.people().groupsOf(name, clock.instant()));
   }
 
   private record Holder(String name, Token token) {}

@@ -3,7 +3,6 @@ package dev.tasuki.starter.identity;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
@@ -17,30 +16,30 @@ import dev.tasuki.values.message.Text;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the member or client behind an OIDC token or a session. Thread-safe. */
 public final class OidcLogins {
-  private final ApiSettings api;
-  private final People people;
+  private final TasukiConfiguration configuration;
   private final SessionTokens sessions;
-  private final List<OpenIdProvider> providers;
+  private final Map<ApiSettings.Issuer, OpenIdProvider> providers = new HashMap<>();
   private final Clock clock;
 
   public OidcLogins(TasukiConfiguration configuration, Signer signer, Clock clock) {
-    this.api = configuration.api();
-    this.people = configuration.people();
+    this.configuration = configuration;
     this.sessions = new SessionTokens(signer, configuration.keys().verifier());
-    this.providers =
-        api.issuers().values().stream().map(one -> new OpenIdProvider(one, clock)).toList();
+
     this.clock = clock;
   }
 
   /** Where users can log in. */
   public List<LoginIssuer> issuers(Secrets secrets) {
-    return api.issuers().values().stream()
+    return configuration.api().issuers().values().stream()
         .filter(ApiSettings.Issuer::knowsPeople)
         .map(
             one ->
@@ -62,12 +61,12 @@ public final class OidcLogins {
               .read(token)
               .filter(session -> now.isBefore(session.expires()))
               .map(Session::login)
-              .filter(one -> now.isBefore(one.at().plus(api.session())))
+              .filter(one -> now.isBefore(one.at().plus(configuration.api().session())))
               .orElseThrow(
                   () ->
                       new RunbookException(
                           RunbookError.UNAUTHENTICATED, Text.of("session.expired")));
-      return Optional.of(only(login, login.members(api, people)));
+      return Optional.of(only(login, login.members(configuration.api(), configuration.people())));
     }
     return verified(token, false)
         .map(found -> only(found, Stream.concat(members(found), clients(found))));
@@ -90,7 +89,7 @@ public final class OidcLogins {
                 () -> new RunbookException(RunbookError.NOT_ALLOWED, Text.of("session.person")));
     OidcLogin login = found.login();
     String member = only(found, members(found));
-    Instant expires = login.at().plus(api.session());
+    Instant expires = login.at().plus(configuration.api().session());
     return new SessionAnswer(sessions.write(new Session(login, expires)), member, expires);
   }
 
@@ -102,12 +101,13 @@ public final class OidcLogins {
       SignedJWT jwt = SignedJWT.parse(token);
       JWTClaimsSet said = jwt.getJWTClaimsSet();
       OpenIdProvider provider =
-          providers.stream()
+          providers().stream()
               .filter(one -> one.isNamedIn(said, ofWebUi))
               .findFirst()
               .orElseThrow(() -> ofNoIssuer(said));
       return Optional.of(
-          new VerifiedToken(provider.issuer(), provider.verified(jwt, api.session())));
+          new VerifiedToken(
+              provider.issuer(), provider.verified(jwt, configuration.api().session())));
     } catch (ParseException e) {
       throw OpenIdProvider.refused("it is no signed JWT");
     }
@@ -129,11 +129,22 @@ public final class OidcLogins {
   }
 
   private Stream<String> members(VerifiedToken token) {
-    return token.login().members(api, people);
+    return token.login().members(configuration.api(), configuration.people());
+  }
+
+  /**
+   * Those of the file in force. One whose settings are unchanged keeps the keys that it fetched.
+   */
+  private synchronized List<OpenIdProvider> providers() {
+    Collection<ApiSettings.Issuer> issuers = configuration.api().issuers().values();
+    providers.keySet().retainAll(issuers);
+    return issuers.stream()
+        .map(one -> providers.computeIfAbsent(one, _ -> new OpenIdProvider(one, clock)))
+        .toList();
   }
 
   private Stream<String> clients(VerifiedToken token) {
-    return api.clients().values().stream()
+    return configuration.api().clients().values().stream()
         .filter(client -> client.oidc().filter(token::says).isPresent())
         .map(client -> ApiSettings.CLIENT + client.name());
   }

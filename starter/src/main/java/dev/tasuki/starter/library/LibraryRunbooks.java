@@ -2,6 +2,7 @@ package dev.tasuki.starter.library;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runbook.library.Library;
@@ -34,20 +35,33 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   private final CompletableFuture<RunbookSnapshot> first;
   private final Optional<BundleWatch> watch;
   private final ScheduledExecutorService looking;
+  private List<Object> checkedAgainst;
   private volatile Consumer<BundleOrigin> listener = _ -> {};
   private volatile Optional<RunbookSnapshot> replaced = Optional.empty();
 
   private LibraryRunbooks(
       Supplier<Library> library,
-      Locale language,
+      TasukiConfiguration configuration,
       Optional<BundleWatch> watch,
       Duration betweenLooks) {
+    Locale language = configuration.language();
+    this.checkedAgainst = basis(configuration);
     Executor once = command -> Thread.ofPlatform().name("library").daemon().start(command);
     this.first = CompletableFuture.supplyAsync(() -> read(library, language), once);
+    var _ =
+        first.whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                LOG.error("the runbooks cannot be loaded; the starter does not get ready", failure);
+              }
+            });
     this.watch = watch;
     this.looking =
         new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().name("tasuki-bundle").daemon().factory());
+    var _ =
+        looking.scheduleWithFixedDelay(
+            () -> checkAgain(library, configuration), 1, 1, TimeUnit.SECONDS);
     watch.ifPresent(
         bundle -> {
           var _ =
@@ -71,16 +85,16 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
       warnUnreviewed(configuration);
       return new LibraryRunbooks(
           () -> Library.load(configuration, StandardCatalogue.get()),
-          configuration.language(),
+          configuration,
           Optional.empty(),
           betweenLooks);
     }
     Path file = configuration.bundle().get();
     BundleWatch watch = BundleWatch.begin(file, configuration);
-    var signed = watch.inForce();
+
     return new LibraryRunbooks(
-        () -> Library.load(signed, StandardCatalogue.get(), configuration),
-        configuration.language(),
+        () -> Library.load(watch.inForce(), StandardCatalogue.get(), configuration),
+        configuration,
         Optional.of(watch),
         betweenLooks);
   }
@@ -147,6 +161,30 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
     return replaced.orElseGet(first::join);
   }
 
+  /** What decides the groups of a runbook, and whether its gates and forms can be answered. */
+  private static List<Object> basis(TasukiConfiguration configuration) {
+    LiveSettings.Sections written = configuration.live().written();
+    return List.of(
+        written.people().members().keySet(),
+        written.people().groups(),
+        written.people().roles(),
+        written.policy().gates());
+  }
+
+  /** After a reload of tasuki.yml, the runbooks are what a restart would make them. */
+  private void checkAgain(Supplier<Library> library, TasukiConfiguration configuration) {
+    List<Object> basis = basis(configuration);
+    if (!first.isDone() || basis.equals(checkedAgainst)) {
+      return;
+    }
+    checkedAgainst = basis;
+    try {
+      replaced = Optional.of(read(library, configuration.language()));
+    } catch (RuntimeException e) {
+      LOG.error("the runbooks cannot be checked against the new tasuki.yml; the old ones stay", e);
+    }
+  }
+
   /** Whatever goes wrong, the next look comes. */
   private void look(BundleWatch bundle) {
     if (!first.isDone()) {
@@ -166,22 +204,17 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   }
 
   private static RunbookSnapshot read(Supplier<Library> from, Locale language) {
-    try {
-      Library library = from.get();
-      if (!library.problems().isEmpty()) {
-        LOG.warn(
-            "runbooks have problems; those with errors are not loaded:\n{}",
-            ProblemRenderer.text(library.problems(), library.sources()));
-      }
-      RunbookSnapshot snapshot = RunbookSnapshot.of(library, language);
-      LOG.info(
-          "{} runbooks are loaded{}",
-          snapshot.runbooks().size(),
-          snapshot.bundle().map(bundle -> ", of the bundle " + bundle.text()).orElse(""));
-      return snapshot;
-    } catch (RuntimeException e) {
-      LOG.error("the runbooks cannot be loaded; the starter does not get ready", e);
-      throw e;
+    Library library = from.get();
+    if (!library.problems().isEmpty()) {
+      LOG.warn(
+          "runbooks have problems; those with errors are not loaded:\n{}",
+          ProblemRenderer.text(library.problems(), library.sources()));
     }
+    RunbookSnapshot snapshot = RunbookSnapshot.of(library, language);
+    LOG.info(
+        "{} runbooks are loaded{}",
+        snapshot.runbooks().size(),
+        snapshot.bundle().map(bundle -> ", of the bundle " + bundle.text()).orElse(""));
+    return snapshot;
   }
 }

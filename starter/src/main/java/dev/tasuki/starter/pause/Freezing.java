@@ -55,7 +55,7 @@ public final class Freezing {
     this.switches = switches;
     this.temporal = temporal;
     this.signer = signer;
-    this.rights = new StopRights(configuration.people(), targets.all(), allowances, clock);
+    this.rights = new StopRights(configuration::people, targets.all(), allowances, clock);
     this.audit = audit;
     this.clock = clock;
   }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -24,13 +25,13 @@ import java.util.stream.Stream;
 final class StopRights {
   private static final String PRODUCTION = Target.none().environment();
 
-  private final TasukiConfiguration.People people;
+  private final Supplier<TasukiConfiguration.People> people;
   private final List<Target> all;
   private final Allowances allowances;
   private final InstantSource clock;
 
   StopRights(
-      TasukiConfiguration.People people,
+      Supplier<TasukiConfiguration.People> people,
       List<Target> all,
       Allowances allowances,
       InstantSource clock) {
@@ -107,8 +108,9 @@ final class StopRights {
   }
 
   private Stream<Person> members() {
-    return people.members().keySet().stream()
-        .map(name -> new Person(name, people.groupsOf(name, clock.instant())));
+    TasukiConfiguration.People now = people.get();
+    return now.members().keySet().stream()
+        .map(name -> new Person(name, now.groupsOf(name, clock.instant())));
   }
 
   private boolean executes(Person person, Optional<String> environment) {

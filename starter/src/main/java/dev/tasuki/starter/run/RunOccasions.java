@@ -17,6 +17,7 @@ import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,13 +33,14 @@ public final class RunOccasions {
   private final IncidentSettings settings;
 
   /** A group of tasuki.yml that has this name stays an ordinary group. */
-  private final boolean commanderIsGroup;
+  private final BooleanSupplier commanderIsGroup;
 
   public RunOccasions(TemporalIncidents incidents, TasukiConfiguration configuration) {
     this.incidents = incidents;
     this.settings = configuration.incidents();
     this.names = new IncidentNames(configuration);
-    this.commanderIsGroup = configuration.people().groups().containsKey(IncidentView.COMMANDER);
+    this.commanderIsGroup =
+        () -> configuration.people().groups().containsKey(IncidentView.COMMANDER);
   }
 
   /** What names no incident that the person may know of is only a label. */
@@ -99,7 +101,9 @@ public final class RunOccasions {
    * Where no worker says who does, they are not.
    */
   public Person deciding(Person person, Optional<String> incident) {
-    if (commanderIsGroup || incident.isEmpty() || !commands(person, incident.get())) {
+    if (commanderIsGroup.getAsBoolean()
+        || incident.isEmpty()
+        || !commands(person, incident.get())) {
       return person;
     }
     return new Person(

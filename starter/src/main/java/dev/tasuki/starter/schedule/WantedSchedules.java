@@ -48,7 +48,7 @@ final class WantedSchedules {
     this.configuration = configuration;
     this.runbooks = runbooks;
     this.targets = new ConfiguredTargets(configuration);
-    this.allowances = new Allowances(configuration.policy().may());
+    this.allowances = Allowances.of(configuration);
     this.clock = clock;
   }
 

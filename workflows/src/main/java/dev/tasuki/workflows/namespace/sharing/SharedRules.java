@@ -8,9 +8,12 @@ import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.protocol.doctor.Sharing;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.values.json.Json;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -118,6 +121,21 @@ final class SharedRules {
         each(
             configuration.accounts().values(),
             one -> List.of(one.name(), one.environment(), one.owner())));
+  }
+
+  /** For a rule that is reloaded. */
+  static Sharing live(Supplier<Sharing> current) {
+    return new Sharing() {
+      @Override
+      public Optional<String> fingerprint() throws IOException {
+        return current.get().fingerprint();
+      }
+
+      @Override
+      public boolean has(String fingerprint) throws IOException {
+        return current.get().has(fingerprint);
+      }
+    };
   }
 
   static String digest(Object value) {

@@ -12,7 +12,8 @@ enum SharedSetting {
   GATES('g', "policy.gates", Kind.RULE),
   MAY('m', "policy.may", Kind.RULE),
   FREEZES('f', "freezes", Kind.RULE),
-  TARGETS('t', "clusters", Kind.RULE);
+  TARGETS('t', "clusters", Kind.RULE),
+  FILE('c', "tasuki.yml", Kind.RULE);
 
   /** Decides the wording. Only a difference in a rule is seen by both sides without being told. */
   enum Kind {

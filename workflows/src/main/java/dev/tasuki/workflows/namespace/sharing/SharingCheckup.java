@@ -33,6 +33,7 @@ public final class SharingCheckup implements Checkup {
   private final Map<SharedSetting, Sharing> settings = new EnumMap<>(SharedSetting.class);
   private final ProcessReports reports;
   private final Messages messages;
+  private final FilesInForce files;
 
   /** A running worker or starter. */
   public record Member(String role, String host, int managementPort) {
@@ -50,6 +51,7 @@ public final class SharingCheckup implements Checkup {
       Locale language) {
     this.process = member.map(it -> ProcessReport.name(it.role(), it.host(), it.managementPort()));
     this.reports = reports;
+    this.files = new FilesInForce(configuration.live());
     this.messages = Messages.of(SharingCheckup.class, language);
     boolean signs = member.filter(it -> it.role().equals(Member.STARTER)).isPresent();
     for (SharedSetting setting : SharedSetting.values()) {
@@ -66,11 +68,13 @@ public final class SharingCheckup implements Checkup {
             case HISTORY_KEY -> SharedKeys.history(history, clock);
             case PROOFS_REQUIRED -> SharedKeys.requiredFrom(configuration.keys().history(), clock);
             case JOURNAL_KEY -> SharedKeys.journal(configuration.journal());
-            case PEOPLE -> SharedRules.people(configuration.people());
-            case GATES -> SharedRules.gates(configuration.policy());
-            case MAY -> SharedRules.may(configuration.policy());
+            case PEOPLE ->
+                SharedRules.live(() -> SharedRules.people(configuration.live().written().people()));
+            case GATES -> SharedRules.live(() -> SharedRules.gates(configuration.policy()));
+            case MAY -> SharedRules.live(() -> SharedRules.may(configuration.policy()));
             case FREEZES -> SharedRules.freezes(configuration.freezes().values());
             case TARGETS -> SharedRules.targets(configuration);
+            case FILE -> files;
           });
     }
   }
@@ -160,9 +164,13 @@ public final class SharingCheckup implements Checkup {
     if (others.isEmpty()) {
       return List.of(Diagnosis.leftOut(PART, messages.text("shared.alone")));
     }
-    return found.isEmpty()
-        ? List.of(Diagnosis.good(PART, messages.text("shared.good", names(others.keySet()))))
-        : found;
+    if (found.isEmpty()) {
+      found.add(Diagnosis.good(PART, messages.text("shared.good", names(others.keySet()))));
+    }
+    if (process.isEmpty()) {
+      found.addAll(files.of(others.values(), this::names, messages));
+    }
+    return found;
   }
 
   /** Also notes what this process lacks, for its own report. */

@@ -1,0 +1,95 @@
+package dev.tasuki.configuration.reload;
+
+import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.TasukiConfiguration.Policy;
+import dev.tasuki.configuration.incident.IncidentSettings;
+import dev.tasuki.configuration.policy.ApiSettings;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/**
+ * The sections of tasuki.yml that are replaced, all at once, while a process runs. Ask for them at
+ * each use: whatever keeps one in a field goes on trusting a member who was removed. Thread-safe.
+ */
+public final class LiveSettings {
+  /** The chart leaves the same keys out of the checksum that replaces its pods. */
+  public static final List<String> RELOADED = List.of("api", "people", "policy", "severities");
+
+  /** Of {@code incidents}, only the rules of the severities are replaced. */
+  public record Sections(
+      People people, Policy policy, ApiSettings api, IncidentSettings incidents) {}
+
+  private final FileVersion started;
+  private final List<Consumer<FileState>> listeners = new CopyOnWriteArrayList<>();
+  private volatile FileVersion version;
+  private volatile Sections written;
+  private volatile FileState state;
+
+  public LiveSettings(Sections sections, FileVersion version) {
+    this.started = version;
+    this.version = version;
+    this.written = sections;
+    this.state = new FileState(version.digest(), Optional.empty(), Optional.empty(), List.of());
+  }
+
+  /** Settings that come from no file. */
+  public LiveSettings(Sections sections) {
+    this(sections, FileVersion.NONE);
+  }
+
+  /** As the file in force has them. */
+  public Sections written() {
+    return written;
+  }
+
+  public People people() {
+    return written.people();
+  }
+
+  public FileState state() {
+    return state;
+  }
+
+  /** The listener is called after each file that came into force or was refused. */
+  public void onChange(Consumer<FileState> listener) {
+    listeners.add(listener);
+  }
+
+  FileVersion version() {
+    return version;
+  }
+
+  /** Puts the sections of a file that was just read into force. */
+  synchronized void replace(LiveSettings read, Instant now) {
+    Sections next = read.written;
+    IncidentSettings kept = written.incidents();
+    List<String> needsRestart = new ArrayList<>(started.differences(read.version));
+    needsRestart.removeAll(RELOADED);
+    // Its default depends on the groups.
+    if (!needsRestart.contains("incidents")
+        && !kept.rules().csirt().equals(next.incidents().rules().csirt())) {
+      needsRestart.add("incidents.csirt");
+    }
+    written =
+        new Sections(
+            next.people(), next.policy(), next.api(), kept.withSeveritiesOf(next.incidents()));
+    version = read.version;
+    tell(new FileState(version.digest(), Optional.of(now), Optional.empty(), needsRestart));
+  }
+
+  /** Notes why the file that is there now is not in force; empty once it is the one in force. */
+  synchronized void refuse(Optional<String> why) {
+    if (!why.equals(state.refused())) {
+      tell(state.withRefusal(why));
+    }
+  }
+
+  private void tell(FileState next) {
+    state = next;
+    listeners.forEach(listener -> listener.accept(next));
+  }
+}
