@@ -20,6 +20,17 @@
       <groupId>dev.tasuki</groupId>
       <artifactId>slack</artifactId>
     </dependency>
+    <!-- For the HTTP client of the AWS SDK, which the journal needs too. -->
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>journal</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>s3</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.temporal</groupId>
       <artifactId>temporal-sdk</artifactId>

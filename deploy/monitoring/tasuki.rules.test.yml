@@ -165,6 +165,8 @@ tests:
         values: "0 1x9 0x5"
       - series: 'tasuki_health_problems{instance="w4", part="clusters.prod-a.kubeconfig"}'
         values: "0 1x9 0x5"
+      - series: 'tasuki_health_problems{instance="ws", part="slack.socket"}'
+        values: "0 1x9 0x5"
       - series: 'tasuki_health_problems{instance="w5", part="clusters.prod-b"}'
         values: "0 1x9 0x5"
     promql_expr_test:
@@ -175,6 +177,7 @@ tests:
           - { labels: '{alertname="TasukiJournalSpoolFails", instance="w1"}', value: 1 }
           - { labels: '{alertname="TasukiEvidenceFolderFails", instance="w2"}', value: 1 }
           - { labels: '{alertname="TasukiHistoryKeyUnknown", instance="w3"}', value: 1 }
+          - { labels: '{alertname="TasukiSlackSocketDown", instance="ws"}', value: 1 }
           - { labels: '{alertname="TasukiKubeconfigBroken", instance="w4"}', value: 1 }
           - { labels: '{alertname="TasukiHealthProblem", instance="w5"}', value: 1 }
       - expr: count(ALERTS{instance=~"w."})

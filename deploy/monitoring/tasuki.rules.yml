@@ -203,6 +203,16 @@ groups:
           summary_ja: "{{ $labels.instance }} に履歴鍵がありません"
           description_ja: "その鍵が必要な実行は、そのインスタンスでは読むことも進めることもできません。鍵の名前は /health/ready にあります。すべての starter と worker の tasuki.yml に同じ `keys.history` を設定して、再起動してください。"
           runbook_url: https://tasuki.example.com/runbooks/TasukiHistoryKeyUnknown
+      - alert: TasukiSlackSocketDown
+        expr: max by (instance) (tasuki_health_problems{part="slack.socket"}) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Socket Mode is not connected on {{ $labels.instance }}"
+          description: "No click and no command from Slack reaches this starter. /health/ready of that instance says why; often a proxy or firewall refuses the WebSocket. It reconnects by itself. Meanwhile, answer approval requests with `tasuki approve`."
+          summary_ja: "{{ $labels.instance }} で Socket Mode が接続されていません"
+          description_ja: "Slack のクリックもコマンドもこの starter に届きません。理由は、そのインスタンスの /health/ready にあります。多くの場合、プロキシかファイアウォールが WebSocket を拒否しています。再接続は自動で行われます。それまでは `tasuki approve` で承認依頼に回答してください。"
+          runbook_url: https://tasuki.example.com/runbooks/TasukiSlackSocketDown
       - alert: TasukiKubeconfigBroken
         expr: max by (instance, part) (tasuki_health_problems{part=~"clusters[.].+[.]kubeconfig"}) > 0
         for: 1m

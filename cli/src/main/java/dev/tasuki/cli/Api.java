@@ -2,6 +2,7 @@ package dev.tasuki.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.api.ApiProblem;
 import dev.tasuki.runs.view.TerminalText;
@@ -9,6 +10,7 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
+import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import javax.net.ssl.SSLHandshakeException;
 
 /** The starter's API, as the person whose token it carries. Every failure is one clear message. */
 public final class Api {
@@ -33,9 +36,12 @@ public final class Api {
   private final String token;
   private final Messages texts;
   private final Locale language;
-  private final HttpClient client = HttpClient.newBuilder().connectTimeout(CONNECT).build();
+  private final HttpClient client;
+  private final Outbound outbound;
 
-  Api(URI base, String token, Messages texts, Locale language) {
+  Api(URI base, String token, Outbound outbound, Messages texts, Locale language) {
+    this.outbound = outbound;
+    this.client = outbound.http(CONNECT);
     this.base = base;
     this.token = token;
     this.texts = texts;
@@ -110,12 +116,18 @@ public final class Api {
 
   private CliException unreachable(HttpRequest request, IOException e) {
     boolean unsent =
-        e instanceof ConnectException || e.getCause() instanceof UnresolvedAddressException;
+        e instanceof ConnectException
+            || e instanceof SSLHandshakeException
+            || ProxyRefusal.in(e).isPresent()
+            || e.getCause() instanceof UnresolvedAddressException;
     String key =
         unsent || request.method().equals("GET") ? "server.unreachable" : "server.noanswer";
     return new CliException(
         ExitCode.CANNOT_REACH,
-        RunbookError.STARTER_UNREACHABLE.id() + ": " + texts.text(key, base),
+        RunbookError.STARTER_UNREACHABLE.id()
+            + ": "
+            + texts.text(key, base)
+            + CommandOutbound.detail(outbound, base, e, language),
         e);
   }
 

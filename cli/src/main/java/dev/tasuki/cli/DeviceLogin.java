@@ -1,6 +1,7 @@
 package dev.tasuki.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.protocol.api.LoginIssuer;
 import dev.tasuki.runs.view.TerminalText;
@@ -121,12 +122,16 @@ record DeviceLogin(Terminal terminal, Messages texts) {
 
   private JsonNode send(HttpRequest.Builder builder) throws InterruptedException {
     HttpRequest request = builder.timeout(ANSWER).header("Accept", "application/json").build();
-    try (HttpClient client = HttpClient.newHttpClient()) {
+    Outbound outbound = CommandOutbound.of(terminal);
+    try (HttpClient client = outbound.http(ANSWER)) {
       return Json.mapper()
           .readTree(client.send(request, HttpResponse.BodyHandlers.ofString()).body());
     } catch (IOException e) {
       throw new CliException(
-          ExitCode.CANNOT_REACH, texts.text("login.unreachable", request.uri()), e);
+          ExitCode.CANNOT_REACH,
+          texts.text("login.unreachable", request.uri())
+              + CommandOutbound.detail(outbound, request.uri(), e, terminal.language()),
+          e);
     }
   }
 }

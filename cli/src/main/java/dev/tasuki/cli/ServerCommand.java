@@ -44,7 +44,7 @@ public abstract class ServerCommand extends OutputCommand {
   }
 
   final Api api(URI base, String token) {
-    return new Api(base, token, messages(), terminal().language());
+    return new Api(base, token, CommandOutbound.of(terminal()), messages(), terminal().language());
   }
 
   final URI base() {

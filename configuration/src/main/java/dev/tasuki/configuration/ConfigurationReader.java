@@ -9,6 +9,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.alert.StormsReader;
 import dev.tasuki.configuration.incident.IncidentsReader;
 import dev.tasuki.configuration.outbound.OutboundReader;
+import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.policy.ApiReader;
 import dev.tasuki.configuration.policy.ChannelsReader;
 import dev.tasuki.configuration.policy.FreezesReader;
@@ -24,6 +25,8 @@ import dev.tasuki.configuration.targets.Environments;
 import dev.tasuki.configuration.targets.PodWorkReader;
 import dev.tasuki.configuration.targets.RingsReader;
 import dev.tasuki.configuration.targets.TargetsReader;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
@@ -102,6 +105,42 @@ public final class ConfigurationReader {
         text);
   }
 
+  /**
+   * Only {@code outbound}, for a command that needs no more: a mistake elsewhere in the file, or a
+   * file that is not there, must not keep anybody from approving.
+   *
+   * @throws RunbookException {@code CONFIGURATION_INVALID} if that section is wrong
+   */
+  public static OutboundSettings outbound(
+      Optional<Path> file, SortedMap<String, String> environment) {
+    Problems elsewhere = new Problems();
+    YamlNode root =
+        file.flatMap(path -> SourceText.read(path, elsewhere))
+            .flatMap(source -> root(source, elsewhere))
+            .orElseGet(() -> new Mapping(Place.ofFile("tasuki.yml"), List.of()));
+    if (!(EnvironmentOverrides.apply(root, environment, elsewhere) instanceof Mapping whole)
+        || whole.entry("outbound").isEmpty()) {
+      return OutboundSettings.of(environment);
+    }
+    Path folder =
+        file.map(path -> path.toAbsolutePath().getParent())
+            .orElseGet(() -> Path.of("").toAbsolutePath());
+    Problems problems = new Problems();
+    return MappingReader.of(whole.entry("outbound").orElseThrow().value(), "\"outbound\"", problems)
+        .map(
+            yaml ->
+                Binder.file(yaml, folder, in -> OutboundReader.outbound(in, environment))
+                    .settings())
+        .filter(_ -> !problems.hasErrors())
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.CONFIGURATION_INVALID,
+                    new Loaded(Optional.empty(), problems.sorted(), Optional.empty())
+                        .text()
+                        .strip()));
+  }
+
   /** An empty file is an empty mapping: all defaults. */
   private static Optional<YamlNode> root(SourceText source, Problems problems) {
     if (source.content().lines().allMatch(line -> line.isBlank() || line.startsWith("#"))) {
@@ -165,7 +204,9 @@ public final class ConfigurationReader {
             evidence,
             keys,
             in.optional(
-                "journal", journal -> JournalSettingsReader.journal(journal, keys, evidence)),
+                "journal",
+                journal ->
+                    JournalSettingsReader.journal(journal, keys, evidence, outbound.settings())),
             in.yaml().word("language", LANGUAGES).orElse(Locale.ENGLISH),
             zone,
             bundled

@@ -1,5 +1,6 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.SecretReference;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ public record JournalSettings(
    * @param prefix without a slash at either end
    * @param retention for which nobody can delete an object
    * @param accessKeyId with {@code secretAccessKey}; otherwise the SDK's default chain
+   * @param outbound the way to it
    */
   public record InS3(
       String bucket,
@@ -45,7 +47,8 @@ public record JournalSettings(
       Duration retention,
       Optional<String> endpoint,
       Optional<SecretReference> accessKeyId,
-      Optional<SecretReference> secretAccessKey)
+      Optional<SecretReference> secretAccessKey,
+      OutboundSettings outbound)
       implements Location {}
 
   /** The table {@code tasuki_journal} behind a JDBC URL that holds no password. */

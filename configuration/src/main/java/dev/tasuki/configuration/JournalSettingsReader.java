@@ -1,5 +1,6 @@
 package dev.tasuki.configuration;
 
+import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.KeysReader;
 import dev.tasuki.configuration.secret.SecretReference;
@@ -25,10 +26,11 @@ final class JournalSettingsReader {
 
   private JournalSettingsReader() {}
 
-  static JournalSettings journal(Binder in, Keys keys, Optional<Path> evidence) {
+  static JournalSettings journal(
+      Binder in, Keys keys, Optional<Path> evidence, OutboundSettings outbound) {
     List<JournalSettings.Location> stores = new ArrayList<>();
     in.value("folder", ValueForms::path).map(JournalSettings.InFolder::new).ifPresent(stores::add);
-    in.optional("s3", JournalSettingsReader::s3).ifPresent(stores::add);
+    in.optional("s3", bucket -> s3(bucket, outbound)).ifPresent(stores::add);
     in.optional("postgresql", JournalSettingsReader::postgresql).ifPresent(stores::add);
     if (Stream.of("folder", "s3", "postgresql").filter(in::has).count() != 1) {
       in.refuse(
@@ -59,7 +61,7 @@ final class JournalSettingsReader {
             .or(() -> evidence.map(folder -> folder.resolve("journal-spool"))));
   }
 
-  private static JournalSettings.InS3 s3(Binder in) {
+  private static JournalSettings.InS3 s3(Binder in, OutboundSettings outbound) {
     boolean fixed = in.has("access-key-id") || in.has("secret-access-key");
     return new JournalSettings.InS3(
         in.required("bucket", BUCKET).orElse(""),
@@ -68,7 +70,8 @@ final class JournalSettingsReader {
         Duration.ofDays(in.required("retain-days", DAYS).orElse(1)),
         in.value("endpoint", ValueForms::baseUrl),
         fixed ? Optional.of(secret(in, "access-key-id")) : Optional.empty(),
-        fixed ? Optional.of(secret(in, "secret-access-key")) : Optional.empty());
+        fixed ? Optional.of(secret(in, "secret-access-key")) : Optional.empty(),
+        outbound);
   }
 
   private static JournalSettings.InPostgresql postgresql(Binder in) {

@@ -12,6 +12,7 @@ import com.nimbusds.jwt.SignedJWT;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.Person;
@@ -80,7 +81,7 @@ final class OidcIT {
   private Starter starter(Instant now, String settings) throws IOException {
     TasukiConfiguration configuration = read(settings).configuration().orElseThrow();
     Clock clock = Clock.fixed(now, ZoneOffset.UTC);
-    OidcLogins logins = new OidcLogins(configuration, KEYS.signer(), clock);
+    OidcLogins logins = new OidcLogins(configuration, KEYS.signer(), Outbound.UNSET, clock);
     return new Starter(logins, new Identities(configuration, logins, clock));
   }
 

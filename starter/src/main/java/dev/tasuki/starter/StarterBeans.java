@@ -2,6 +2,7 @@ package dev.tasuki.starter;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalledSwitches;
 import dev.tasuki.protocol.journal.Journal;
@@ -35,6 +36,7 @@ import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.run.listing.Overviews;
 import dev.tasuki.starter.run.listing.RunIndex;
 import dev.tasuki.starter.run.listing.SearchableNamespace;
+import dev.tasuki.starter.slack.SocketWatch;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.namespace.sharing.SharingWatch;
@@ -72,8 +74,9 @@ final class StarterBeans {
   }
 
   @Singleton
-  OidcLogins logins(TasukiConfiguration configuration, Signer signer, Clock clock) {
-    return new OidcLogins(configuration, signer, clock);
+  OidcLogins logins(
+      TasukiConfiguration configuration, Signer signer, Secrets secrets, Clock clock) {
+    return new OidcLogins(configuration, signer, Outbound.of(configuration, secrets), clock);
   }
 
   @Singleton
@@ -262,7 +265,9 @@ final class StarterBeans {
       Journal journal,
       SharingWatch sharing,
       SwitchesWatch switches,
+      SocketWatch socket,
       HistoryProtection protection) {
-    return new Readiness(configuration, runbooks, temporal, journal, sharing, switches, protection);
+    return new Readiness(
+        configuration, runbooks, temporal, journal, sharing, switches, socket, protection);
   }
 }

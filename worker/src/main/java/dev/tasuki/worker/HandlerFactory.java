@@ -43,6 +43,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import dev.tasuki.configuration.WebUi;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalledSwitches;
 import dev.tasuki.journal.store.Journals;
@@ -96,14 +97,17 @@ final class HandlerFactory {
 
   @Singleton
   @Bean(preDestroy = "close")
-  ConfiguredClusters clusters(TasukiConfiguration configuration, PresignedTokens tokens) {
-    return new ConfiguredClusters(configuration.clusters(), tokens);
+  ConfiguredClusters clusters(
+      TasukiConfiguration configuration, PresignedTokens tokens, Secrets secrets) {
+    return new ConfiguredClusters(
+        configuration.clusters(), tokens, Outbound.of(configuration, secrets));
   }
 
   @Singleton
   @Bean(preDestroy = "close")
   ConfiguredAccounts accounts(TasukiConfiguration configuration, Secrets secrets) {
-    return new ConfiguredAccounts(configuration.accounts(), secrets::find);
+    return new ConfiguredAccounts(
+        configuration.accounts(), secrets::find, Outbound.of(configuration, secrets));
   }
 
   @Singleton
@@ -121,7 +125,7 @@ final class HandlerFactory {
 
   @Singleton
   Systems systems(TasukiConfiguration configuration, Secrets secrets) {
-    return new Systems(configuration.systems(), secrets::find);
+    return new Systems(configuration.systems(), secrets::find, Outbound.of(configuration, secrets));
   }
 
   @Singleton
@@ -132,7 +136,8 @@ final class HandlerFactory {
         new AccountAccess(
             accounts,
             configuration.clusters().values(),
-            new TemporalTargetCounts(client, COUNTING)));
+            new TemporalTargetCounts(client, COUNTING)),
+        accounts.outbound());
   }
 
   @Singleton
@@ -196,9 +201,11 @@ final class HandlerFactory {
     engine.add(new AskForPolicy(configuration, new PresentSeverities(configuration, incidents)));
     StepTargets places = new StepTargets(configuration);
     engine.add(places);
+    Outbound outbound = Outbound.of(configuration, secrets);
     PageGroups pager =
         new PageGroups(
             configuration.pagerApi(),
+            outbound,
             configuration.language(),
             group ->
                 Optional.ofNullable(configuration.people().groups().get(group))
@@ -218,7 +225,8 @@ final class HandlerFactory {
     if (slack.isPresent()) {
       // Lives as long as the process; each call asks for the token anew, so that it can be rotated.
       SlackApi api =
-          new SlackApi(slack.get().api(), () -> secrets.find(slack.get().botToken()), SLACK_CALL);
+          new SlackApi(
+              slack.get().api(), () -> secrets.find(slack.get().botToken()), SLACK_CALL, outbound);
       slackApi = Optional.of(api);
       MessageContext around =
           new MessageContext(

@@ -9,6 +9,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.alert.AlertSettings.SqsQueue;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.values.problem.CauseText;
 import io.micronaut.context.annotation.Context;
@@ -41,8 +42,7 @@ final class QueueRelay {
   private static final Duration POST = Duration.ofSeconds(20);
   private static final int PAUSE_SECONDS = 10;
 
-  private final Supplier<HttpClient> http =
-      Suppliers.memoize(() -> HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build());
+  private final Supplier<HttpClient> http;
   private final ScheduledExecutorService readers;
   private final TasukiConfiguration configuration;
   private final Secrets secrets;
@@ -58,6 +58,7 @@ final class QueueRelay {
     this.secrets = secrets;
     this.accounts = accounts;
     this.calls = calls;
+    this.http = Suppliers.memoize(() -> Outbound.of(configuration, secrets).http(POST));
     this.readers =
         Executors.newScheduledThreadPool(
             configuration.alerts().size(), Thread.ofVirtual().factory());

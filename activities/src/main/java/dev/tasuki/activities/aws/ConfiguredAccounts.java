@@ -7,8 +7,10 @@ import dev.tasuki.activities.aws.call.ErrorCodes;
 import dev.tasuki.activities.dispatch.NetworkFailures;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.targets.AccountRole;
+import dev.tasuki.journal.aws.AwsHttp;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Target;
@@ -31,14 +33,12 @@ import java.util.function.Supplier;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpClient;
-import software.amazon.awssdk.http.apache.ApacheHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.StsClientBuilder;
@@ -57,31 +57,43 @@ public final class ConfiguredAccounts implements AutoCloseable {
   private final Function<SecretReference, String> secrets;
   private final RoleSessions sessions;
   private final Queue<SdkAutoCloseable> opened = new ConcurrentLinkedQueue<>();
-  private final Supplier<SdkHttpClient> http =
-      Suppliers.memoize(
-          () ->
-              open(
-                  ApacheHttpClient.builder()
-                      .connectionTimeout(CONNECT)
-                      .socketTimeout(REQUEST)
-                      .build()));
-  private final Supplier<AwsCredentialsProvider> worker =
-      Suppliers.memoize(() -> open(DefaultCredentialsProvider.builder().build()));
+  private final Outbound outbound;
+  private final Supplier<SdkHttpClient> http;
+  private final Supplier<AwsCredentialsProvider> worker;
   private final Map<String, StsClient> sts = new ConcurrentHashMap<>();
 
   /** By account and access key id: whose a key is never changes. */
   private final Cache<String, GetCallerIdentityResponse> callers =
       CacheBuilder.newBuilder().maximumSize(KEPT).build();
 
+  /** Accounts that no proxy is named for. */
   public ConfiguredAccounts(
       SortedMap<String, Account> accounts, Function<SecretReference, String> secrets) {
-    this(accounts, secrets, InstantSource.system());
+    this(accounts, secrets, Outbound.UNSET);
+  }
+
+  public ConfiguredAccounts(
+      SortedMap<String, Account> accounts,
+      Function<SecretReference, String> secrets,
+      Outbound outbound) {
+    this(accounts, secrets, outbound, InstantSource.system());
   }
 
   ConfiguredAccounts(
       SortedMap<String, Account> accounts,
       Function<SecretReference, String> secrets,
+      Outbound outbound,
       InstantSource clock) {
+    this.outbound = outbound;
+    this.http =
+        Suppliers.memoize(
+            () ->
+                open(
+                    AwsHttp.builder(outbound)
+                        .connectionTimeout(CONNECT)
+                        .socketTimeout(REQUEST)
+                        .build()));
+    this.worker = Suppliers.memoize(() -> open(AwsHttp.defaultCredentials(outbound)));
     this.accounts = Collections.unmodifiableSortedMap(new TreeMap<>(accounts));
     this.secrets = secrets;
     this.sessions =
@@ -92,6 +104,11 @@ public final class ConfiguredAccounts implements AutoCloseable {
   public AwsCredentialsProvider reading(String name) {
     Account account = named(name);
     return () -> outsideRuns(account, account.read());
+  }
+
+  /** The way to AWS. */
+  public Outbound outbound() {
+    return outbound;
   }
 
   Collection<Account> all() {

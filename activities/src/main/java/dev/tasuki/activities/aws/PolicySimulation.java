@@ -39,7 +39,8 @@ final class PolicySimulation implements AutoCloseable {
                     account.name(),
                     account.regions().getFirst(),
                     account.endpoint().map(URI::create),
-                    accounts.outsideRuns(account, account.read())));
+                    accounts.outsideRuns(account, account.read())),
+            accounts.outbound());
   }
 
   /** Throws as {@link SdkCalls} does. What IAM does not call allowed is missing. */

@@ -2,6 +2,7 @@ package dev.tasuki.activities.dispatch;
 
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -18,6 +19,10 @@ public final class NetworkFailures implements FailureReader {
 
   @Override
   public Optional<TargetFailure> read(Throwable thrown) {
+    if (ProxyRefusal.in(thrown).isPresent()) {
+      return Optional.of(
+          new TargetFailure.Unsent(Text.of("network.unsent", Text.unkeyed(CauseText.of(thrown)))));
+    }
     Throwable cause = thrown;
     boolean network = false;
     for (int depth = 0; cause != null && depth < DEPTH; depth++, cause = cause.getCause()) {

@@ -1,5 +1,7 @@
 package dev.tasuki.activities.outbound;
 
+import dev.tasuki.configuration.outbound.Hosts;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -11,6 +13,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -30,8 +33,15 @@ public final class AddressGuard {
   private static final Pattern CARRIER =
       Pattern.compile("(?:0{24}|0{20}ffff|0064ff9b.{16}|2002)(.{8}).*");
 
+  /** What the metadata services of AWS and Google are called on the proxy's machine. */
+  private static final Pattern METADATA_NAME =
+      Pattern.compile("instance-data(\\..+\\.internal)?|metadata(\\.google\\.internal|\\.goog)?");
+
+  private static final Duration BEFORE_PROXY = Duration.ofSeconds(1);
+
   private final boolean allowLoopback;
   private final Resolver resolver;
+  private final Outbound outbound;
 
   /** Finds the addresses of a name. */
   @FunctionalInterface
@@ -39,11 +49,17 @@ public final class AddressGuard {
     List<InetAddress> resolve(String host) throws UnknownHostException;
   }
 
-  public AddressGuard(boolean allowLoopback) {
-    this(allowLoopback, host -> List.of(InetAddress.getAllByName(host)));
+  public AddressGuard(boolean allowLoopback, Outbound outbound) {
+    this(allowLoopback, host -> List.of(InetAddress.getAllByName(host)), outbound);
   }
 
+  /** One where no proxy is named. */
   public AddressGuard(boolean allowLoopback, Resolver resolver) {
+    this(allowLoopback, resolver, Outbound.UNSET);
+  }
+
+  public AddressGuard(boolean allowLoopback, Resolver resolver, Outbound outbound) {
+    this.outbound = outbound;
     this.allowLoopback = allowLoopback;
     this.resolver = resolver;
   }
@@ -74,6 +90,35 @@ public final class AddressGuard {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
     }
+  }
+
+  /**
+   * Checks a host that a proxy will resolve: by what its text says, and by its addresses as far as
+   * this machine finds them. Behind a proxy it often finds none, and then the proxy's rules decide.
+   *
+   * @throws RunbookException with {@code ADDRESS_REFUSED}
+   */
+  void checkBeforeProxy(String host) throws IOException {
+    Optional<InetAddress> literal = Hosts.literal(host);
+    if (literal.isPresent()) {
+      check(host, literal.get());
+    } else if (Hosts.isLoopback(host)) {
+      check(host, InetAddress.getLoopbackAddress());
+    } else if (METADATA_NAME.matcher(Hosts.plain(host)).matches()) {
+      throw new RunbookException(
+          RunbookError.ADDRESS_REFUSED, Text.of("address.reserved", host, host));
+    } else {
+      try {
+        var _ = resolve(host, BEFORE_PROXY);
+      } catch (UnknownHostException knownToTheProxyOnly) {
+        // Nothing more can be checked here.
+      }
+    }
+  }
+
+  /** The proxy and the authorities of the connections that it lets pass. */
+  public Outbound outbound() {
+    return outbound;
   }
 
   /** Throws as {@link #resolve} does. */

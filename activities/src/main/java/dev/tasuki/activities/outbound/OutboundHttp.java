@@ -3,7 +3,10 @@ package dev.tasuki.activities.outbound;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.configuration.outbound.Authorities;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -16,8 +19,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import javax.net.SocketFactory;
 import javax.net.ssl.X509TrustManager;
+import okhttp3.Authenticator;
 import okhttp3.Call;
+import okhttp3.Dns;
 import okhttp3.Headers;
 import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
@@ -31,9 +37,12 @@ import okhttp3.Response;
  * a change unknown.
  */
 public final class OutboundHttp {
+  private static final String LOGIN = "Proxy-Authorization";
   private static final Duration CONNECT = Duration.ofSeconds(3);
 
   private final OkHttpClient client;
+  private final AddressGuard guard;
+  private final Optional<HttpUrl> ownProxy;
 
   /**
    * What came back.
@@ -53,8 +62,23 @@ public final class OutboundHttp {
   }
 
   public OutboundHttp(AddressGuard guard) {
-    this(
+    this(guard, Optional.empty(), Optional.empty());
+  }
+
+  /**
+   * For a system whose own settings win over {@code outbound}.
+   *
+   * @param ownProxy one without a login, whose address the guard checks too
+   * @param ownAuthorities a PEM file of the only ones that are trusted
+   */
+  public OutboundHttp(
+      AddressGuard guard, Optional<HttpUrl> ownProxy, Optional<Path> ownAuthorities) {
+    X509TrustManager trust = guard.outbound().trust(ownAuthorities);
+    this.guard = guard;
+    this.ownProxy = ownProxy;
+    this.client =
         new OkHttpClient.Builder()
+            .sslSocketFactory(Authorities.sockets(trust), trust)
             .dns(guard::resolve)
             .socketFactory(guard.sockets())
             .proxy(Proxy.NO_PROXY)
@@ -62,29 +86,71 @@ public final class OutboundHttp {
             .followRedirects(false)
             .connectTimeout(CONNECT)
             .readTimeout(Duration.ZERO)
-            .writeTimeout(Duration.ZERO));
+            .writeTimeout(Duration.ZERO)
+            .build();
   }
 
-  private OutboundHttp(OkHttpClient.Builder builder) {
-    this.client = builder.build();
+  /** Answers the proxy's challenge once; OkHttp also asks before it opens a tunnel. */
+  public static Authenticator loginAtProxy(Outbound outbound) {
+    return (_, challenge) ->
+        outbound
+            .proxyAuthorization()
+            .filter(_ -> challenge.request().header(LOGIN) == null)
+            .map(login -> challenge.request().newBuilder().header(LOGIN, login).build())
+            .or(() -> Optional.of(challenge.request()).filter(_ -> isPreemptive(challenge)))
+            .orElseThrow(() -> new ProxyRefusal(challenge.code()));
   }
 
-  /** The same through an HTTP proxy, whose address is then the one that the guard checks. */
-  OutboundHttp through(HttpUrl proxy) {
-    return new OutboundHttp(
-        client
-            .newBuilder()
-            .proxy(
-                new Proxy(
-                    Proxy.Type.HTTP,
-                    InetSocketAddress.createUnresolved(proxy.host(), proxy.port()))));
+  private static boolean isPreemptive(Response challenge) {
+    return "OkHttp-Preemptive".equals(challenge.header("Proxy-Authenticate"));
   }
 
-  /** The same, trusting only the authorities of a PEM file. */
-  public OutboundHttp trusting(Path authorities) {
-    X509TrustManager trust = Authorities.trusting(Optional.of(authorities));
-    return new OutboundHttp(
-        client.newBuilder().sslSocketFactory(Authorities.sockets(trust), trust));
+  /** Whether a proxy, and not this machine, finds the address of its host. */
+  public boolean isProxied(HttpUrl url) {
+    return ownProxy.isPresent() || guard.outbound().proxyFor(url.host(), url.port()).isPresent();
+  }
+
+  /** The way of a request in words. */
+  public Text way(HttpUrl url) {
+    return ownProxy.isPresent() ? Text.of("way.own") : guard.outbound().way(url.host(), url.port());
+  }
+
+  private OkHttpClient.Builder clientFor(HttpUrl url) throws NotSentException {
+    OkHttpClient.Builder builder = client.newBuilder();
+    if (!isProxied(url)) {
+      return builder;
+    }
+    try {
+      guard.checkBeforeProxy(url.host());
+    } catch (IOException e) {
+      throw new NotSentException(e);
+    }
+    if (ownProxy.isPresent()) {
+      return builder.proxy(
+          new Proxy(
+              Proxy.Type.HTTP,
+              InetSocketAddress.createUnresolved(ownProxy.get().host(), ownProxy.get().port())));
+    }
+    Outbound outbound = guard.outbound();
+    if (!url.isHttps()) {
+      // Without a tunnel, a challenge would be answered by a second request.
+      outbound
+          .proxyAuthorization()
+          .ifPresent(
+              login ->
+                  builder.addInterceptor(
+                      chain ->
+                          chain.proceed(
+                              chain.request().newBuilder().header(LOGIN, login).build())));
+    }
+    // The installation's own proxy may be a sidecar, so the guard does not judge its address.
+    return builder
+        .proxy(
+            new Proxy(
+                Proxy.Type.HTTP, outbound.proxyFor(url.host(), url.port()).orElseThrow().address()))
+        .proxyAuthenticator(loginAtProxy(outbound))
+        .dns(Dns.SYSTEM)
+        .socketFactory(SocketFactory.getDefault());
   }
 
   /**
@@ -100,8 +166,7 @@ public final class OutboundHttp {
     AtomicBoolean left = new AtomicBoolean();
     AtomicReference<Headers> headers = new AtomicReference<>(Headers.of());
     Call call =
-        client
-            .newBuilder()
+        clientFor(request.url())
             .callTimeout(limit)
             // OkHttp may try a host's other addresses, but only until the request has left.
             .addNetworkInterceptor(
@@ -127,7 +192,7 @@ public final class OutboundHttp {
       return new Received(
           response.code(), Objects.requireNonNull(headers.get()), text, body.read() >= 0);
     } catch (IOException e) {
-      throw left.get() ? e : new NotSentException(e);
+      throw left.get() && !(e instanceof ProxyRefusal) ? e : new NotSentException(e);
     }
   }
 }

@@ -45,10 +45,11 @@ public final class SystemClient {
     this.system = system;
     this.secrets = secrets;
     this.limit = limit;
-    OutboundHttp direct = new OutboundHttp(guard);
-    OutboundHttp routed = system.has("proxy") ? direct.through(address("proxy")) : direct;
     this.http =
-        system.setting("certificate-authority").map(Path::of).map(routed::trusting).orElse(routed);
+        new OutboundHttp(
+            guard,
+            system.setting("proxy").map(_ -> address("proxy")),
+            system.setting("certificate-authority").map(Path::of));
   }
 
   public NamedSystem system() {
@@ -98,6 +99,11 @@ public final class SystemClient {
     }
     SystemRequest request = new SystemRequest(this, method, url);
     return system.has("token") ? request.header("Authorization", authorization()) : request;
+  }
+
+  /** The way of its requests in words; for a system that has a {@code url}. */
+  public Text way() {
+    return http.way(address("url"));
   }
 
   private HttpUrl address(String key) {

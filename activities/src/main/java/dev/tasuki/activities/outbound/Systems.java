@@ -3,6 +3,7 @@ package dev.tasuki.activities.outbound;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.NamedSystem;
@@ -23,12 +24,18 @@ public final class Systems {
   private final Duration limit;
   private final Map<String, SystemClient> clients = new ConcurrentHashMap<>();
 
-  /** A request has the time that a run waits for a lost one. */
+  /** Systems that no proxy is named for. */
   public Systems(NamedSystems configured, Function<SecretReference, String> secrets) {
+    this(configured, secrets, Outbound.UNSET);
+  }
+
+  /** A request has the time that a run waits for a lost one. */
+  public Systems(
+      NamedSystems configured, Function<SecretReference, String> secrets, Outbound outbound) {
     this(
         configured,
         secrets,
-        new AddressGuard(configured.allowLoopback()),
+        new AddressGuard(configured.allowLoopback(), outbound),
         Timing.ofChange(TargetKind.NONE).request());
   }
 

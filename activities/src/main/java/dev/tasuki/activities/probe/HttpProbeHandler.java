@@ -12,6 +12,7 @@ import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import okhttp3.HttpUrl;
 import okhttp3.Request;
 
@@ -35,12 +36,14 @@ public record HttpProbeHandler(ProbeHosts hosts, ProbeSecrets secrets)
     if (!token.isEmpty()) {
       request.header("Authorization", "Bearer " + token);
     }
-    OutboundHttp plain = new OutboundHttp(host.guard());
-    OutboundHttp http = host.entry().certificateAuthority().map(plain::trusting).orElse(plain);
+    OutboundHttp http =
+        new OutboundHttp(host.guard(), Optional.empty(), host.entry().certificateAuthority());
     Stopwatch watch = Stopwatch.createStarted();
     try {
-      // The client's own lookup has no time limit; after this one it is answered from Java's cache.
-      var _ = host.guard().resolve(url.host(), input.timeout());
+      if (!http.isProxied(url)) {
+        // The client's own lookup has no time limit; after this one Java's cache answers it.
+        var _ = host.guard().resolve(url.host(), input.timeout());
+      }
       Duration left =
           Duration.ofMillis(Math.max(1, input.timeout().minus(watch.elapsed()).toMillis()));
       return output(

@@ -35,7 +35,8 @@ public record InspectTlsHandler(ProbeHosts hosts, InstantSource clock)
   public Output read(Input input, Attempt attempt) {
     ProbeHosts.Probed host = hosts.allowed(input.host(), input.port());
     String name = input.serverName().isEmpty() ? input.host() : input.serverName();
-    ShownChain shown = new ShownChain(Authorities.trusting(host.entry().certificateAuthority()));
+    ShownChain shown =
+        new ShownChain(host.guard().outbound().trust(host.entry().certificateAuthority()));
     try {
       String protocol = handshake(host.sockets(WITHIN), name, shown);
       return output(shown.certificates(), shown.reasons(name, clock.instant()), protocol);

@@ -5,6 +5,8 @@ import dev.tasuki.activities.kubernetes.view.Masks;
 import dev.tasuki.activities.outbound.KnownSecrets;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.PortUnreachableException;
@@ -36,6 +38,9 @@ final class ProbeText {
 
   /** Why there was no answer. */
   static String error(Exception failure, String secret) {
+    if (ProxyRefusal.in(failure).isPresent()) {
+      return CauseText.of(failure);
+    }
     List<Throwable> causes = Throwables.getCausalChain(failure);
     for (Throwable cause : causes) {
       if (cause instanceof InterruptedIOException || cause instanceof TimeoutException) {

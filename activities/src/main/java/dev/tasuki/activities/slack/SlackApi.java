@@ -1,11 +1,11 @@
 package dev.tasuki.activities.slack;
 
 import com.google.gson.JsonParseException;
-import com.slack.api.Slack;
 import com.slack.api.SlackConfig;
 import com.slack.api.methods.MethodsClient;
 import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
+import com.slack.api.methods.impl.MethodsClientImpl;
 import com.slack.api.methods.request.chat.ChatPostMessageRequest;
 import com.slack.api.methods.request.chat.ChatUpdateRequest;
 import com.slack.api.methods.request.conversations.ConversationsHistoryRequest;
@@ -16,6 +16,9 @@ import com.slack.api.methods.response.conversations.ConversationsRepliesResponse
 import com.slack.api.model.Message;
 import com.slack.api.model.ResponseMetadata;
 import com.slack.api.util.http.SlackHttpClient;
+import dev.tasuki.activities.outbound.OutboundHttp;
+import dev.tasuki.configuration.outbound.Authorities;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.slack.blockkit.SlackMessage;
@@ -50,8 +53,13 @@ public final class SlackApi implements AutoCloseable {
   private static final int UNAVAILABLE = 503;
   private static final int MOST_PAGES = 25;
 
-  private final Slack slack;
+  private final SlackHttpClient http;
   private final Supplier<String> token;
+
+  /** One that no proxy is named for. */
+  public SlackApi(String base, Supplier<String> token, Duration timeout) {
+    this(base, token, timeout, Outbound.UNSET);
+  }
 
   /**
    * The API at one place.
@@ -60,7 +68,7 @@ public final class SlackApi implements AutoCloseable {
    * @param token the bot's, asked for at each call, so that it can be rotated
    * @param timeout of one call, all in all
    */
-  public SlackApi(String base, Supplier<String> token, Duration timeout) {
+  public SlackApi(String base, Supplier<String> token, Duration timeout, Outbound outbound) {
     SlackConfig config = new SlackConfig();
     config.setMethodsEndpointUrlPrefix(base);
     int millis = Math.toIntExact(timeout.toMillis());
@@ -68,14 +76,36 @@ public final class SlackApi implements AutoCloseable {
     config.setHttpClientReadTimeoutMillis(millis);
     config.setHttpClientWriteTimeoutMillis(millis);
     config.setStatsEnabled(false);
-    this.slack = Slack.getInstance(config, new SlackHttpClient(once(config)));
+    this.http = new SlackHttpClient(once(routed(config, outbound)));
+    this.http.setConfig(config);
     this.token = token;
   }
 
+  private static OkHttpClient.Builder routed(SlackConfig config, Outbound outbound) {
+    if (outbound.choosesProxy()) {
+      config.setProxyUrl(null);
+    }
+    OkHttpClient.Builder builder =
+        SlackHttpClient.buildOkHttpClient(config)
+            .newBuilder()
+            .sslSocketFactory(Authorities.sockets(outbound.trust()), outbound.trust());
+    return outbound.choosesProxy()
+        ? builder
+            .proxySelector(outbound.selector())
+            .proxyAuthenticator(OutboundHttp.loginAtProxy(outbound))
+        : builder;
+  }
+
+  /** Not by the class {@code Slack}, which cannot be loaded with some values of HTTPS_PROXY. */
+  private MethodsClient methods() {
+    MethodsClient methods = new MethodsClientImpl(http, token.get());
+    methods.setEndpointUrlPrefix(http.getConfig().getMethodsEndpointUrlPrefix());
+    return methods;
+  }
+
   /** OkHttp sends a request again where a connection broke, or where a 503 asks for it at once. */
-  private static OkHttpClient once(SlackConfig config) {
-    return SlackHttpClient.buildOkHttpClient(config)
-        .newBuilder()
+  private static OkHttpClient once(OkHttpClient.Builder builder) {
+    return builder
         .retryOnConnectionFailure(false)
         .addNetworkInterceptor(
             chain -> {
@@ -192,7 +222,8 @@ public final class SlackApi implements AutoCloseable {
   @Override
   public void close() {
     try {
-      slack.close();
+      http.close();
+      http.getConfig().close();
     } catch (Exception e) {
       throw new IllegalStateException("Slack's client could not be closed", e);
     }
@@ -239,7 +270,7 @@ public final class SlackApi implements AutoCloseable {
 
   <R extends SlackApiTextResponse> R call(String method, Call<R> call) {
     try {
-      R answer = call.on(slack.methods(token.get()));
+      R answer = call.on(methods());
       if (!answer.isOk()) {
         throw SlackFailures.refused(method, answer);
       }

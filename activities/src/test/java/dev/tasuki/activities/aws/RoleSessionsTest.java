@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activities.dispatch.LoopbackServer;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.AccountRole;
 import dev.tasuki.trust.Proven;
 import java.io.IOException;
@@ -36,7 +37,8 @@ class RoleSessionsTest {
 
   @AutoClose
   private final ConfiguredAccounts accounts =
-      new ConfiguredAccounts(new TreeMap<>(Map.of("shop", shop)), _ -> "own", now::get);
+      new ConfiguredAccounts(
+          new TreeMap<>(Map.of("shop", shop)), _ -> "own", Outbound.UNSET, now::get);
 
   /** The token of a session is its end. */
   private void serve(HttpExchange exchange) throws IOException {

@@ -12,6 +12,7 @@ import dev.tasuki.activities.systems.mail.Mailbox;
 import dev.tasuki.activities.systems.pager.PageGroups;
 import dev.tasuki.activities.systems.phone.FakeTwilio;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.incidents.model.IncidentNotice;
 import dev.tasuki.incidents.rule.PagingMethod;
 import dev.tasuki.protocol.incident.IncidentDelivery;
@@ -145,6 +146,7 @@ class DeliverNoticeIT {
             HandlersOfYaml.of(yaml).handlers(),
             new PageGroups(
                 pager.url(),
+                Outbound.UNSET,
                 Locale.ENGLISH,
                 group -> Optional.of(group).filter(one -> !one.equals("@dev"))),
             Optional.empty());

@@ -1,7 +1,9 @@
 package dev.tasuki.journal.store;
 
 import dev.tasuki.configuration.JournalSettings;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.journal.aws.AwsHttp;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.JournalStore;
 import java.io.IOException;
@@ -15,7 +17,6 @@ import java.util.Optional;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.http.apache.ApacheHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
@@ -37,19 +38,21 @@ final class JournalBucket implements JournalStore {
   JournalBucket(JournalSettings.InS3 at, Secrets secrets) {
     this.at = at;
     this.prefix = at.prefix() + "/";
+    Outbound outbound = new Outbound(at.outbound(), secrets::find);
     S3ClientBuilder client =
         S3Client.builder()
             .region(Region.of(at.region()))
-            .httpClientBuilder(ApacheHttpClient.builder())
+            .httpClientBuilder(AwsHttp.builder(outbound))
             .overrideConfiguration(calls -> calls.apiCallAttemptTimeout(Duration.ofSeconds(10)));
     at.endpoint().ifPresent(url -> client.endpointOverride(URI.create(url)).forcePathStyle(true));
     at.accessKeyId()
-        .ifPresent(
+        .ifPresentOrElse(
             id ->
                 client.credentialsProvider(
                     () ->
                         AwsBasicCredentials.create(
-                            secrets.find(id), secrets.find(at.secretAccessKey().orElseThrow()))));
+                            secrets.find(id), secrets.find(at.secretAccessKey().orElseThrow()))),
+            () -> client.credentialsProvider(AwsHttp.defaultCredentials(outbound)));
     this.s3 = client.build();
   }
 

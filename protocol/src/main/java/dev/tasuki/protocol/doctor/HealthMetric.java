@@ -15,11 +15,14 @@ public final class HealthMetric {
   public static final String DESCRIPTION =
       "Problems that /health/ready of this process reports now, by the part of tasuki.yml.";
 
+  public static final String SLACK_SOCKET = "slack.socket";
+
   private static final String OTHER = "other";
 
   private final List<String> parts =
       new ArrayList<>(
-          List.of("journal", "journal.spool", "evidence.folder", "keys.history", OTHER));
+          List.of(
+              "journal", "journal.spool", "evidence.folder", "keys.history", SLACK_SOCKET, OTHER));
   private final Supplier<Stream<Diagnosis>> problems;
 
   /**

@@ -1,8 +1,10 @@
 package dev.tasuki.starter.alert;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.starter.alert.sender.Integrations;
+import dev.tasuki.starter.alert.source.AlertSources;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.breaker.Breakers;
 import dev.tasuki.starter.library.Runbooks;
@@ -61,6 +63,7 @@ final class AlertBeans {
       MeterRegistry meters) {
     AlertCounts counts = new AlertCounts(configuration.alerts().keySet(), meters);
     return new AlertEndpoint(
+        new AlertSources(Outbound.of(configuration, secrets)),
         new Integrations(configuration.alerts(), secrets),
         alerts,
         name -> new AlertOutcomes(counts.known(name), counts, recent, audit, memories),

@@ -28,7 +28,7 @@ public final class AlertEndpoint {
   /** What a post counts beside its body. */
   private static final int POST_BYTES = 8 * 1024;
 
-  private final AlertSources sources = new AlertSources();
+  private final AlertSources sources;
   private final PostsAtWork atWork = new PostsAtWork(ROOM_BYTES);
 
   /** Signed posts that were taken. At another starter a replay joins the run of the original. */
@@ -41,10 +41,12 @@ public final class AlertEndpoint {
   private final Audit audit;
 
   AlertEndpoint(
+      AlertSources sources,
       Integrations integrations,
       Alerts alerts,
       Function<String, AlertOutcomes> outcomesOf,
       Audit audit) {
+    this.sources = sources;
     this.integrations = integrations;
     this.alerts = alerts;
     this.outcomesOf = outcomesOf;

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.api;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.report.IncidentMetrics;
@@ -55,7 +56,9 @@ final class IncidentReportRoutes {
       Incidents incidents, TasukiConfiguration configuration, Secrets secrets, Clock clock) {
     this.incidents = incidents;
     this.configuration = configuration;
-    this.wording = new SummaryWording(configuration.incidents().model(), secrets::find);
+    this.wording =
+        new SummaryWording(
+            configuration.incidents().model(), secrets::find, Outbound.of(configuration, secrets));
     this.clock = clock;
   }
 

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.client;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
@@ -36,8 +37,7 @@ public final class Callbacks implements CallbackWorkflow.Steps {
   private static final Duration ANSWER = Duration.ofSeconds(10);
   private static final Duration GIVE_UP = Duration.ofDays(1);
 
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(ANSWER).build();
+  private final HttpClient http;
   private final Supplier<ApiSettings> api;
   private final RunTimeline timeline;
   private final Runs runs;
@@ -52,6 +52,7 @@ public final class Callbacks implements CallbackWorkflow.Steps {
       Secrets secrets,
       Audit audit,
       Clock clock) {
+    this.http = Outbound.of(configuration, secrets).http(ANSWER);
     this.api = configuration::api;
     this.timeline = timeline;
     this.runs = runs;

@@ -2,6 +2,7 @@ package dev.tasuki.starter.doctor;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalCheckup;
 import dev.tasuki.journal.store.SharedJournal;
@@ -14,6 +15,7 @@ import dev.tasuki.protocol.doctor.KeysCheckup;
 import dev.tasuki.protocol.doctor.PayloadCheckup;
 import dev.tasuki.protocol.doctor.PolicyCheckup;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
+import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.workflows.namespace.Namespace;
 import dev.tasuki.workflows.namespace.TemporalCheckup;
@@ -58,6 +60,8 @@ public final class StarterDoctorApplication {
     WorkflowServiceStubs temporal =
         WorkflowServiceStubs.newServiceStubs(
             Namespace.connection(configuration.temporal()).build());
+    Outbound outbound = Outbound.of(configuration, secrets);
+    Ways ways = new Ways(outbound, language);
     List<Checkup> all = new ArrayList<>();
     all.add(new TemporalCheckup(new Namespace(temporal, configuration.temporal()), language));
     all.add(KeysCheckup.ofStarter(configuration.keys(), secrets, language));
@@ -73,11 +77,15 @@ public final class StarterDoctorApplication {
         .slack()
         .ifPresent(
             slack ->
-                all.add(new SlackMembersCheckup(slack, configuration.people(), secrets, language)));
+                all.add(
+                    ways.shown(
+                        new SlackMembersCheckup(slack, configuration.people(), secrets, language),
+                        slack.api())));
     configuration
         .alerts()
         .values()
         .forEach(integration -> all.add(new AlertsCheckup(integration, secrets, language)));
+    all.addAll(Destinations.checkups(configuration, outbound, language));
     return all;
   }
 }

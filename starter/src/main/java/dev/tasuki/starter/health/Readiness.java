@@ -11,6 +11,7 @@ import dev.tasuki.protocol.doctor.PayloadCheckup;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.pause.SwitchesWatch;
+import dev.tasuki.starter.slack.SocketWatch;
 import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.namespace.AttributesCheckup;
 import dev.tasuki.workflows.namespace.Namespace;
@@ -48,6 +49,7 @@ public final class Readiness implements AutoCloseable {
   private final SharingWatch sharing;
   private final ConfigurationHealth file;
   private final SwitchesWatch switches;
+  private final SocketWatch socket;
 
   public Readiness(
       TasukiConfiguration configuration,
@@ -56,10 +58,12 @@ public final class Readiness implements AutoCloseable {
       Journal journal,
       SharingWatch sharing,
       SwitchesWatch switches,
+      SocketWatch socket,
       HistoryProtection protection) {
     this.sharing = sharing;
     this.file = new ConfigurationHealth(configuration.live());
     this.switches = switches;
+    this.socket = socket;
     this.configuration = configuration;
     this.runbooks = runbooks;
     this.temporal = temporal;
@@ -124,7 +128,7 @@ public final class Readiness implements AutoCloseable {
   private List<Diagnosis> watched() {
     return Stream.concat(
             Stream.concat(file.problems().stream(), sharing.differences().stream()),
-            switches.warning().stream())
+            Stream.concat(switches.warning().stream(), socket.problem().stream()))
         .toList();
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.starter.identity;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
@@ -28,9 +29,12 @@ public final class OidcLogins {
   private final TasukiConfiguration configuration;
   private final SessionTokens sessions;
   private final Map<ApiSettings.Issuer, OpenIdProvider> providers = new HashMap<>();
+  private final Outbound outbound;
   private final Clock clock;
 
-  public OidcLogins(TasukiConfiguration configuration, Signer signer, Clock clock) {
+  public OidcLogins(
+      TasukiConfiguration configuration, Signer signer, Outbound outbound, Clock clock) {
+    this.outbound = outbound;
     this.configuration = configuration;
     this.sessions = new SessionTokens(signer, configuration.keys().verifier());
 
@@ -139,7 +143,7 @@ public final class OidcLogins {
     Collection<ApiSettings.Issuer> issuers = configuration.api().issuers().values();
     providers.keySet().retainAll(issuers);
     return issuers.stream()
-        .map(one -> providers.computeIfAbsent(one, _ -> new OpenIdProvider(one, clock)))
+        .map(one -> providers.computeIfAbsent(one, _ -> new OpenIdProvider(one, outbound, clock)))
         .toList();
   }
 

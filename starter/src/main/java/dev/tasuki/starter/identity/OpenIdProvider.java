@@ -5,18 +5,19 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
-import com.nimbusds.jose.util.DefaultResourceRetriever;
 import com.nimbusds.jose.util.Resource;
 import com.nimbusds.jose.util.ResourceRetriever;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.policy.ApiSettings.Issuer;
 import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.problem.RunbookError;
@@ -28,6 +29,7 @@ import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Date;
@@ -38,8 +40,6 @@ import java.util.Set;
  * Checks the tokens of one OpenID provider. Its keys are fetched from configured addresses only.
  */
 final class OpenIdProvider {
-  private static final int TIMEOUT_MILLIS = 4_000;
-  private static final int LARGEST_BYTES = 256 * 1024;
   private static final Duration SKEW = Duration.ofMinutes(1);
 
   /** So long the last keys count while the provider is away. */
@@ -56,11 +56,11 @@ final class OpenIdProvider {
 
   private final Issuer issuer;
   private final Clock clock;
-  private final ResourceRetriever http =
-      new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, LARGEST_BYTES);
+  private final ResourceRetriever http;
   private final DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
 
-  OpenIdProvider(Issuer issuer, Clock clock) {
+  OpenIdProvider(Issuer issuer, Outbound outbound, Clock clock) {
+    this.http = new IssuerDocuments(outbound);
     this.issuer = issuer;
     this.clock = clock;
     // Cached for five minutes. An unknown key is looked for at once, at most twice in 30 s.
@@ -129,6 +129,11 @@ final class OpenIdProvider {
   static RunbookException refused(String why) {
     return new RunbookException(
         RunbookError.UNAUTHENTICATED, "the OIDC token is refused: %s".formatted(why));
+  }
+
+  /** Fetches its keys past the cache; how many it has. */
+  int fetchKeys() throws IOException, ParseException {
+    return JWKSet.parse(keys(firstAddress()).getContent()).size();
   }
 
   private URL firstAddress() {

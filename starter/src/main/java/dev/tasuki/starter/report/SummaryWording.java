@@ -2,6 +2,7 @@ package dev.tasuki.starter.report;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.tasuki.configuration.incident.IncidentSettings.SummaryModel;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.incidents.text.IncidentText;
 import dev.tasuki.incidents.text.IncidentText.Section;
@@ -41,8 +42,11 @@ public final class SummaryWording {
 
   private final Optional<SummaryModel> model;
   private final Function<SecretReference, String> secrets;
+  private final Outbound outbound;
 
-  public SummaryWording(Optional<SummaryModel> model, Function<SecretReference, String> secrets) {
+  public SummaryWording(
+      Optional<SummaryModel> model, Function<SecretReference, String> secrets, Outbound outbound) {
+    this.outbound = outbound;
     this.model = model;
     this.secrets = secrets;
   }
@@ -58,7 +62,7 @@ public final class SummaryWording {
   }
 
   private Section ask(SummaryModel asked, IncidentText summary, Wording words) {
-    HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    HttpClient http = outbound.http(ANSWER);
     try {
       // The timeout of a request ends with the headers; this one holds for the body too.
       HttpResponse<String> answer =

@@ -51,6 +51,11 @@ final class SlackBeans {
   }
 
   @Singleton
+  SocketWatch socketWatch(SlackEntrance entrance) {
+    return () -> entrance.endpoint().flatMap(SlackEndpoint::socketProblem);
+  }
+
+  @Singleton
   WorkerChoices choices(WorkflowClient client, Signer signer, Allowances allowances, Clock clock) {
     return new WorkerChoices(client, signer, allowances, clock);
   }

@@ -1,33 +1,42 @@
 package dev.tasuki.starter.slack;
 
 import com.google.gson.JsonParseException;
-import com.slack.api.Slack;
 import com.slack.api.SlackConfig;
 import com.slack.api.methods.MethodsClient;
 import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
+import com.slack.api.methods.impl.MethodsClientImpl;
 import com.slack.api.util.http.SlackHttpClient;
+import dev.tasuki.configuration.outbound.Authorities;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.starter.slack.dialog.SlackReply;
 import dev.tasuki.starter.slack.dialog.SlackRequest;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
+import okhttp3.OkHttpClient;
+import okhttp3.Request;
+import okhttp3.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The starter's calls to Slack. */
-final class SlackCalls implements AutoCloseable {
+public final class SlackCalls implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SlackCalls.class);
-  private static final int CALL_MILLIS = 5_000;
+  private static final Duration CALL = Duration.ofSeconds(5);
+  private static final String LOGIN = "Proxy-Authorization";
   private static final String SLACKS_OWN = "hooks.slack.com";
 
-  private final Slack slack;
+  private final SlackHttpClient http;
   private final Supplier<String> token;
   private final URI api;
 
@@ -49,30 +58,57 @@ final class SlackCalls implements AutoCloseable {
     R on(MethodsClient methods) throws IOException, SlackApiException;
   }
 
-  SlackCalls(String api, Supplier<String> token) {
+  SlackCalls(String api, Supplier<String> token, Outbound outbound) {
+    this(api, token, outbound, CALL);
+  }
+
+  /** With the time that one call may take. */
+  public SlackCalls(String api, Supplier<String> token, Outbound outbound, Duration call) {
     SlackConfig config = new SlackConfig();
     config.setMethodsEndpointUrlPrefix(api);
-    config.setHttpClientCallTimeoutMillis(CALL_MILLIS);
+    config.setHttpClientCallTimeoutMillis(Math.toIntExact(call.toMillis()));
     config.setStatsEnabled(false);
-    this.slack =
-        Slack.getInstance(
-            config,
-            new SlackHttpClient(
-                SlackHttpClient.buildOkHttpClient(config)
-                    .newBuilder()
-                    .followRedirects(false)
-                    .build()));
+    if (outbound.choosesProxy()) {
+      config.setProxyUrl(null);
+    }
+    OkHttpClient.Builder client =
+        SlackHttpClient.buildOkHttpClient(config)
+            .newBuilder()
+            .followRedirects(false)
+            .sslSocketFactory(Authorities.sockets(outbound.trust()), outbound.trust());
+    if (outbound.choosesProxy()) {
+      client
+          .proxySelector(outbound.selector())
+          .proxyAuthenticator((_, asked) -> login(outbound, asked));
+    }
+    this.http = new SlackHttpClient(client.build());
+    this.http.setConfig(config);
     this.token = token;
     this.api = URI.create(api);
   }
 
-  Slack client() {
-    return slack;
+  /** Answers the proxy's challenge once; OkHttp also asks before it opens a tunnel. */
+  private static Request login(Outbound outbound, Response challenge) throws ProxyRefusal {
+    Optional<String> login = outbound.proxyAuthorization();
+    if (login.isPresent() && challenge.request().header(LOGIN) == null) {
+      return challenge.request().newBuilder().header(LOGIN, login.get()).build();
+    }
+    if ("OkHttp-Preemptive".equals(challenge.header("Proxy-Authenticate"))) {
+      return challenge.request();
+    }
+    throw new ProxyRefusal(challenge.code());
+  }
+
+  /** Not by the class {@code Slack}, which cannot be loaded with some values of HTTPS_PROXY. */
+  public MethodsClient methods() {
+    MethodsClient methods = new MethodsClientImpl(http, token.get());
+    methods.setEndpointUrlPrefix(api.toString());
+    return methods;
   }
 
   <R extends SlackApiTextResponse> R call(Call<R> call) {
     try {
-      R answer = call.on(slack.methods(token.get()));
+      R answer = call.on(methods());
       if (!answer.isOk()) {
         throw new Failed(String.valueOf(answer.getError()));
       }
@@ -153,7 +189,7 @@ final class SlackCalls implements AutoCloseable {
   }
 
   private boolean responded(String url, SlackReply.Said said) {
-    try (okhttp3.Response answer = slack.getHttpClient().postJsonBody(url, json(said))) {
+    try (Response answer = http.postJsonBody(url, json(said))) {
       return answer.isSuccessful();
     } catch (IOException e) {
       LOG.warn("an answer by response_url could not be delivered: {}", CauseText.of(e));
@@ -164,7 +200,8 @@ final class SlackCalls implements AutoCloseable {
   @Override
   public void close() {
     try {
-      slack.close();
+      http.close();
+      http.getConfig().close();
     } catch (Exception e) {
       throw new IllegalStateException("Slack's client could not be closed", e);
     }

@@ -3,9 +3,11 @@ package dev.tasuki.starter.slack;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.starter.slack.dialog.Declined;
@@ -83,7 +85,8 @@ public final class SlackEndpoint implements AutoCloseable {
                 new SlackSignature(
                     () -> slack.signingSecrets().stream().map(secrets::find).toList(),
                     settings.clock()));
-    this.calls = new SlackCalls(slack.api(), () -> secrets.find(slack.botToken()));
+    Outbound outbound = Outbound.of(settings.configuration(), secrets);
+    this.calls = new SlackCalls(slack.api(), () -> secrets.find(slack.botToken()), outbound);
     this.people = new SlackMembers(settings, calls);
     this.dialogs = new Dialogs(service, incidents, settings.configuration(), settings.clock());
     this.socket =
@@ -92,8 +95,13 @@ public final class SlackEndpoint implements AutoCloseable {
             .map(
                 token ->
                     new SlackSocket(
-                        calls.client(), () -> secrets.find(token), this::answer, threads));
+                        calls, outbound, () -> secrets.find(token), this::answer, threads));
     socket.ifPresent(SlackSocket::begin);
+  }
+
+  /** Why Socket Mode is not connected; absent if it is, or is not used. */
+  public Optional<Diagnosis> socketProblem() {
+    return socket.flatMap(SlackSocket::problem);
   }
 
   /**

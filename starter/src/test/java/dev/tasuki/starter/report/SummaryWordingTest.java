@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.tasuki.configuration.incident.IncidentSettings.SummaryModel;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.incidents.text.IncidentText;
 import dev.tasuki.incidents.text.Wording;
@@ -55,7 +56,8 @@ class SummaryWordingTest {
               "small",
               Optional.of(new SecretReference("env:KEY")));
       IncidentText worded =
-          new SummaryWording(Optional.of(settings), _ -> "k3y").worded(SUMMARY, restricted, WORDS);
+          new SummaryWording(Optional.of(settings), _ -> "k3y", Outbound.UNSET)
+              .worded(SUMMARY, restricted, WORDS);
       assertThat(worded.sections()).hasSize(2).endsWith(RECORD);
       return worded.sections().getFirst().heading() + ": " + worded.sections().getFirst().lines();
     } finally {

@@ -3,6 +3,7 @@ package dev.tasuki.values.problem;
 import dev.tasuki.problem.RunbookException;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
@@ -30,6 +31,7 @@ import javax.net.ssl.SSLException;
  */
 public final class CauseText {
   private static final int DEPTH = 12;
+  private static final String LATE = "no answer in time";
 
   private CauseText() {}
 
@@ -38,6 +40,7 @@ public final class CauseText {
     List<Throwable> causes = deepestFirst(thrown);
     return ProxyRefusal.in(thrown)
         .map(Throwable::getMessage)
+        .or(() -> causes.stream().filter(CauseText::isCallTimeout).findAny().map(_ -> LATE))
         .or(() -> causes.stream().flatMap(cause -> known(cause).stream()).findFirst())
         .orElseGet(() -> causes.getFirst().getClass().getSimpleName());
   }
@@ -60,6 +63,11 @@ public final class CauseText {
     return causes;
   }
 
+  /** OkHttp ends a late call by closing its socket, so the deeper cause would mislead. */
+  private static boolean isCallTimeout(Throwable cause) {
+    return cause instanceof InterruptedIOException && "timeout".equals(cause.getMessage());
+  }
+
   private static Optional<String> known(Throwable cause) {
     return Optional.ofNullable(
         switch (cause) {
@@ -71,8 +79,7 @@ public final class CauseText {
           case UnknownHostException _, UnresolvedAddressException _ -> "the host name is not known";
           case NoRouteToHostException _ -> "no route to the host";
           case ConnectException _ -> "no connection could be made";
-          case SocketTimeoutException _, HttpTimeoutException _, TimeoutException _ ->
-              "no answer in time";
+          case SocketTimeoutException _, HttpTimeoutException _, TimeoutException _ -> LATE;
           case CertificateException _ -> "the certificate is not trusted";
           case SSLException _ -> "the TLS connection failed";
           case SocketException _, EOFException _ -> "the connection was cut";

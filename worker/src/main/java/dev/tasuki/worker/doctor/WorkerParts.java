@@ -11,10 +11,13 @@ import dev.tasuki.activities.shipped.SystemCheckup;
 import dev.tasuki.activities.slack.SlackApi;
 import dev.tasuki.activities.slack.SlackChannelCheckup;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
+import dev.tasuki.activities.systems.pager.PageGroups;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.configuration.WorkerSettings;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.targets.TargetLookup;
@@ -26,6 +29,7 @@ import dev.tasuki.protocol.doctor.HistoryCheckup;
 import dev.tasuki.protocol.doctor.KeysCheckup;
 import dev.tasuki.protocol.doctor.LeftOut;
 import dev.tasuki.protocol.doctor.PayloadCheckup;
+import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.iam.LeastRights;
@@ -54,6 +58,7 @@ final class WorkerParts implements AutoCloseable {
   private final TasukiConfiguration configuration;
   private final Locale language;
   private final Secrets secrets;
+  private final Outbound outbound;
   private final Messages messages;
   private final WorkflowServiceStubs temporal;
   private final ConfiguredAccounts accounts;
@@ -71,21 +76,26 @@ final class WorkerParts implements AutoCloseable {
     this.temporal =
         WorkflowServiceStubs.newServiceStubs(
             Namespace.connection(configuration.temporal()).build());
-    this.accounts = new ConfiguredAccounts(configuration.accounts(), secrets::find);
+    this.outbound = Outbound.of(configuration, secrets);
+    this.accounts = new ConfiguredAccounts(configuration.accounts(), secrets::find, outbound);
     this.tokens = new PresignedTokens(accounts, Clock.systemUTC());
-    this.clusters = new ConfiguredClusters(configuration.clusters(), tokens);
+    this.clusters = new ConfiguredClusters(configuration.clusters(), tokens, outbound);
     this.systems =
         new MonitoringApis(
-            new Systems(configuration.systems(), secrets::find),
+            new Systems(configuration.systems(), secrets::find, outbound),
             system -> new PrometheusSigning(accounts, system)::headers);
     this.slack =
         configuration
             .slack()
-            .map(at -> new SlackApi(at.api(), () -> secrets.find(at.botToken()), SLACK_CALL));
+            .map(
+                at ->
+                    new SlackApi(
+                        at.api(), () -> secrets.find(at.botToken()), SLACK_CALL, outbound));
   }
 
   List<Checkup> checkups() {
-    List<Checkup> all = new ArrayList<>();
+    Ways ways = new Ways(outbound, language);
+    List<Checkup> all = new ArrayList<>(ways.settings());
     all.add(new TemporalCheckup(new Namespace(temporal, configuration.temporal()), language));
     all.add(KeysCheckup.ofWorker(configuration.keys(), language));
     all.add(new HistoryCheckup(configuration.keys(), secrets, language));
@@ -96,7 +106,11 @@ final class WorkerParts implements AutoCloseable {
             configuration, secrets, SharedJournal.of(configuration, secrets), temporal, language));
     all.add(
         slack
-            .<Checkup>map(api -> new SlackChannelCheckup(api, channels(), language))
+            .<Checkup>map(
+                api ->
+                    ways.shown(
+                        new SlackChannelCheckup(api, channels(), language),
+                        configuration.slack().orElseThrow().api()))
             .orElseGet(() -> new LeftOut("slack", messages.text("slack.none"))));
     CompletableFuture<Library> library = CompletableFuture.supplyAsync(this::library);
     CompletableFuture<SortedMap<String, ClusterRoles>> roles =
@@ -113,7 +127,9 @@ final class WorkerParts implements AutoCloseable {
                     served(
                         "clusters." + cluster.name(),
                         cluster.pool(),
-                        new ClusterCheckup(cluster, clusters, roles::join, language))));
+                        ways.shown(
+                            new ClusterCheckup(cluster, clusters, roles::join, language),
+                            () -> clusters.way(cluster.name())))));
     configuration
         .accounts()
         .values()
@@ -123,15 +139,38 @@ final class WorkerParts implements AutoCloseable {
                     served(
                         "accounts." + account.name(),
                         account.pool(),
-                        new AccountCheckup(
-                            account,
-                            accounts,
-                            () -> new LeastRights(configuration, account, pinned.join()),
-                            language))));
+                        ways.shown(
+                            new AccountCheckup(
+                                account,
+                                accounts,
+                                () -> new LeastRights(configuration, account, pinned.join()),
+                                language),
+                            stsOf(account)))));
     for (NamedSystem system : configuration.systems().byName().values()) {
-      Checkup checkup = new SystemCheckup(system, systems, language);
+      Checkup read = new SystemCheckup(system, systems, language);
+      Checkup checkup =
+          system.has("url") ? ways.shown(read, () -> systems.systems().client(system).way()) : read;
       all.add(
           system.targets().isEmpty() ? checkup : served(checkup.part(), poolOf(system), checkup));
+    }
+    all.addAll(seldomCalled(ways));
+    return all;
+  }
+
+  private static String stsOf(Account account) {
+    return account
+        .endpoint()
+        .orElse("https://sts." + account.regions().getFirst() + ".amazonaws.com");
+  }
+
+  /** The pager is called so seldom that a closed way would show only at night. */
+  private List<Checkup> seldomCalled(Ways ways) {
+    List<Checkup> all = new ArrayList<>();
+    if (configuration.people().groups().values().stream()
+        .anyMatch(group -> group.pager().isPresent())) {
+      PageGroups pager =
+          new PageGroups(configuration.pagerApi(), outbound, language, _ -> Optional.empty());
+      all.add(ways.reach("pager.api", configuration.pagerApi(), pager::reach));
     }
     return all;
   }

@@ -15,6 +15,7 @@ import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
@@ -46,10 +47,17 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
   private static final String DRY_RUN = "dryRun";
 
   private final AwsAccess access;
+  private final Outbound outbound;
   private final RequestRates rates = new RequestRates();
   private @Nullable SdkClients clients;
 
+  /** Calls that no proxy is named for. */
   public SdkCalls(AwsAccess access) {
+    this(access, Outbound.UNSET);
+  }
+
+  public SdkCalls(AwsAccess access, Outbound outbound) {
+    this.outbound = outbound;
     this.access = access;
   }
 
@@ -197,7 +205,7 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
 
   private synchronized SdkClients clients() {
     if (clients == null) {
-      clients = new SdkClients();
+      clients = new SdkClients(outbound);
     }
     return clients;
   }

@@ -8,6 +8,8 @@ import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.catalogue.aws.operation.AwsOperation;
 import dev.tasuki.catalogue.aws.operation.AwsService;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
+import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.journal.aws.AwsHttp;
 import dev.tasuki.values.message.ShortText;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -33,7 +35,6 @@ import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.http.SdkHttpRequest;
-import software.amazon.awssdk.http.apache.ApacheHttpClient;
 import software.amazon.awssdk.regions.Region;
 
 /**
@@ -57,14 +58,14 @@ final class SdkClients implements AutoCloseable {
 
   private record ClientKey(String service, String region, Optional<URI> endpoint) {}
 
-  SdkClients() {
+  SdkClients(Outbound outbound) {
     ScheduledThreadPoolExecutor timer =
         new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().name("aws deadlines").daemon().factory());
     timer.setRemoveOnCancelPolicy(true);
     http =
         new Transmission.FencedHttp(
-            ApacheHttpClient.builder()
+            AwsHttp.builder(outbound)
                 .connectionTimeout(CONNECT)
                 .connectionMaxIdleTime(IDLE)
                 .maxConnections(MOST_CONNECTIONS)

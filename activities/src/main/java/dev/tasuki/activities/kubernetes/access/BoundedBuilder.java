@@ -22,7 +22,7 @@ final class BoundedBuilder implements HttpClient.Builder {
 
   @Override
   public HttpClient build() {
-    return new BoundedClient(builder.build(), bounds);
+    return new BoundedClient(bounds.outbound().routed(builder), bounds);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.kubernetes.access;
 
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -26,11 +27,17 @@ final class BoundedHttp extends JdkHttpClientFactory {
 
   private final String cluster;
   private final Identity identity;
+  private final Outbound outbound;
   private final Semaphore free = new Semaphore(AT_ONCE, true);
 
-  BoundedHttp(String cluster, Identity identity) {
+  BoundedHttp(String cluster, Identity identity, Outbound outbound) {
     this.cluster = cluster;
     this.identity = identity;
+    this.outbound = outbound;
+  }
+
+  Outbound outbound() {
+    return outbound;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.tasuki.activities.kubernetes.access;
 
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.Guarded;
 import dev.tasuki.problem.RunbookError;
@@ -11,6 +12,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.net.URI;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Collections;
@@ -33,12 +35,20 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
 
   private final SortedMap<String, Cluster> clusters;
   private final Map<Place, ClusterConnection> connections;
+  private final Outbound outbound;
 
+  /** Clusters that no proxy is named for. */
   public ConfiguredClusters(SortedMap<String, Cluster> clusters, EksTokens eks) {
-    this(clusters, eks, Escalation::warn);
+    this(clusters, eks, Outbound.UNSET);
   }
 
-  ConfiguredClusters(SortedMap<String, Cluster> clusters, EksTokens eks, FirstLook first) {
+  public ConfiguredClusters(SortedMap<String, Cluster> clusters, EksTokens eks, Outbound outbound) {
+    this(clusters, eks, outbound, Escalation::warn);
+  }
+
+  ConfiguredClusters(
+      SortedMap<String, Cluster> clusters, EksTokens eks, Outbound outbound, FirstLook first) {
+    this.outbound = outbound;
     this.clusters = Collections.unmodifiableSortedMap(new TreeMap<>(clusters));
     this.connections = new HashMap<>();
     for (Cluster cluster : clusters.values()) {
@@ -72,7 +82,8 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
         new ClusterConnection(
             () -> {
               Access how = Access.of(cluster, access, eks, System::getenv, InstantSource.system());
-              return new ClusterConnection.Key(client(how, cluster.name(), identity), how.token());
+              return new ClusterConnection.Key(
+                  client(how, access, cluster.name(), identity), how.token());
             },
             client -> first.at(cluster.name(), identity, client)));
   }
@@ -92,6 +103,13 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
     return connection.open();
   }
 
+  /** The way that reads of a cluster take, in words. */
+  public Text way(String cluster) {
+    Config config = of(cluster, Identity.READ).getConfiguration();
+    URI server = URI.create(config.getMasterUrl());
+    return config.getHttpsProxy() == null ? outbound.way(server) : Text.of("way.own");
+  }
+
   /** Whether an identity was ever loaded. */
   boolean opened(String cluster, Identity identity) {
     ClusterConnection connection = connections.get(new Place(cluster, identity));
@@ -106,13 +124,19 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
 
   /** A client that keeps the contracts' times and repeats nothing. */
   static KubernetesClient client(Config config) {
-    return client(config, "cluster", Identity.CHANGE, Optional.empty());
+    return client(
+        new ClusterRoute(config, Outbound.UNSET), "cluster", Identity.CHANGE, Optional.empty());
   }
 
   /** Making a client sends nothing, so whatever fails here lies in its settings. */
-  private static KubernetesClient client(Access how, String cluster, Identity identity) {
+  private KubernetesClient client(
+      Access how, ClusterAccess access, String cluster, Identity identity) {
     try {
-      return client(how.config(), cluster, identity, how.token());
+      return client(
+          ClusterRoute.of(how.config(), access, outbound, System::getenv),
+          cluster,
+          identity,
+          how.token());
     } catch (RunbookException e) {
       throw e;
     } catch (RuntimeException mayQuoteAKey) {
@@ -123,10 +147,10 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
   }
 
   private static KubernetesClient client(
-      Config config, String cluster, Identity identity, Optional<BearerToken> token) {
+      ClusterRoute route, String cluster, Identity identity, Optional<BearerToken> token) {
     return new KubernetesClientBuilder()
-        .withConfig(bounded(config, identity))
-        .withHttpClientFactory(new BoundedHttp(cluster, identity))
+        .withConfig(bounded(route.config(), identity))
+        .withHttpClientFactory(new BoundedHttp(cluster, identity, route.outbound()))
         .withHttpClientBuilderConsumer(
             http -> http.addOrReplaceInterceptor(RequestHeaders.NAME, new RequestHeaders(token)))
         .build();

@@ -56,7 +56,7 @@ public final class SmtpRelay {
     this.limit = client.limit();
     this.user = system.setting("user").orElse("");
     this.password = user.isEmpty() ? "" : client.secret("password");
-    this.trust = Authorities.trusting(system.setting("certificate-authority").map(Path::of));
+    this.trust = guard.outbound().trust(system.setting("certificate-authority").map(Path::of));
   }
 
   /** Gives the Message-ID. */

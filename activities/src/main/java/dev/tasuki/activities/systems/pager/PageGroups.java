@@ -2,6 +2,7 @@ package dev.tasuki.activities.systems.pager;
 
 import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.activities.systems.pager.PagerDutyEvents.Event;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActivityNames;
@@ -9,6 +10,7 @@ import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.ShortText;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,9 +43,9 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
    *
    * @param api base URL, without slash at its end
    */
-  public PageGroups(String api, Locale language, RoutingKeys keys) {
+  public PageGroups(String api, Outbound outbound, Locale language, RoutingKeys keys) {
     this.language = language;
-    this.events = new PagerDutyEvents(api);
+    this.events = new PagerDutyEvents(api, outbound);
     this.keys = keys;
   }
 
@@ -115,6 +117,11 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
     Optional<String> key = keys.of(group);
     key.ifPresent(it -> events.sendToGroup(group, it, new Event("trigger", page, payload)));
     return key.isPresent();
+  }
+
+  /** Sends a request the way that a page takes, and pages nobody; the status of the answer. */
+  public int reach() throws IOException {
+    return events.reach();
   }
 
   /** Whether the group has a pager. */

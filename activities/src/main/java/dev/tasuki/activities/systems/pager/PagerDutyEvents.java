@@ -1,21 +1,27 @@
 package dev.tasuki.activities.systems.pager;
 
+import com.google.common.base.Suppliers;
+import dev.tasuki.activities.outbound.AddressGuard;
+import dev.tasuki.activities.outbound.OutboundHttp;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import okhttp3.HttpUrl;
+import okhttp3.MediaType;
+import okhttp3.Request;
+import okhttp3.RequestBody;
 
 /** Sends events to PagerDuty's Events API v2, which joins all events of one key into one alert. */
 final class PagerDutyEvents {
@@ -23,12 +29,10 @@ final class PagerDutyEvents {
 
   private static final String PATH = "/v2/enqueue";
   private static final int LONGEST_KEY = 255;
-  private static final Duration CONNECT = Duration.ofSeconds(3);
   private static final Duration ANSWER = Duration.ofSeconds(10);
 
-  private final URI url;
-  private final HttpClient http =
-      HttpClient.newBuilder().connectTimeout(CONNECT).version(HttpClient.Version.HTTP_1_1).build();
+  private final HttpUrl url;
+  private final Supplier<OutboundHttp> http;
 
   /** One event; only {@code trigger} sends its payload. */
   record Event(String action, String key, Map<String, Object> payload) {
@@ -46,8 +50,10 @@ final class PagerDutyEvents {
     }
   }
 
-  PagerDutyEvents(String api) {
-    this.url = URI.create(api + PATH);
+  PagerDutyEvents(String api, Outbound outbound) {
+    this.url = HttpUrl.get(api + PATH);
+    // No runbook chooses this address, so it may be one of this machine.
+    this.http = Suppliers.memoize(() -> new OutboundHttp(new AddressGuard(true, outbound)));
   }
 
   /** Sends to a service of a named system, as the change that a step makes. */
@@ -64,21 +70,15 @@ final class PagerDutyEvents {
 
   /** Sends to the pager of a group. This is no step's change, so no pause or freeze stops it. */
   void sendToGroup(String group, String routingKey, Event event) {
-    HttpRequest post =
-        HttpRequest.newBuilder(url)
-            .timeout(ANSWER)
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(Json.write(event.body(routingKey))))
-            .build();
     int status;
     try {
-      status = http.send(post, HttpResponse.BodyHandlers.discarding()).statusCode();
+      status = post(event.body(routingKey));
     } catch (IOException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new RunbookException(RunbookError.CANCELLED, Text.of("pager.stopped"), e);
+      }
       throw new RunbookException(
           RunbookError.TARGET_TRANSIENT, Text.of("pager.unanswered", group, CauseText.of(e)), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new RunbookException(RunbookError.CANCELLED, Text.of("pager.stopped"), e);
     }
     if (status == 429 || status >= 500) {
       throw new RunbookException(
@@ -88,5 +88,22 @@ final class PagerDutyEvents {
       throw new RunbookException(
           RunbookError.TARGET_DENIED, Text.of("pager.rejected", group, status));
     }
+  }
+
+  /** The status of a request that takes the way of a page, and has no event in it. */
+  int reach() throws IOException {
+    return send(new Request.Builder().url(url).head());
+  }
+
+  private int post(Map<String, Object> body) throws IOException {
+    byte[] json = Json.write(body).getBytes(StandardCharsets.UTF_8);
+    return send(
+        new Request.Builder()
+            .url(url)
+            .post(RequestBody.create(json, MediaType.get("application/json"))));
+  }
+
+  private int send(Request.Builder request) throws IOException {
+    return http.get().send(request.build(), ANSWER, 0).status();
   }
 }

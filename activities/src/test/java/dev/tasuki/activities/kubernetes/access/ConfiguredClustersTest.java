@@ -17,6 +17,7 @@ import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.problem.RunbookError;
@@ -52,6 +53,7 @@ class ConfiguredClustersTest {
         (_, login) -> {
           throw new AssertionError(login);
         },
+        Outbound.UNSET,
         (_, _, _) -> {});
   }
 
@@ -207,6 +209,7 @@ class ConfiguredClustersTest {
         (account, login) ->
             new EksTokens.Token(
                 account + "-" + login.cluster() + "-" + made.incrementAndGet(), Instant.MAX),
+        Outbound.UNSET,
         (_, _, _) -> {});
   }
 

@@ -8,6 +8,8 @@ import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
 import com.google.common.util.concurrent.RateLimiter;
 import com.google.common.util.concurrent.UncheckedExecutionException;
+import dev.tasuki.configuration.alert.AlertSettings;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
@@ -50,18 +52,16 @@ public final class SnsTopics {
   private static final List<String> OF_CONFIRMATION =
       List.of("Message", "MessageId", "SubscribeURL", "Timestamp", "Token", "TopicArn", "Type");
 
-  private final Supplier<HttpClient> http =
-      Suppliers.memoize(
-          () ->
-              HttpClient.newBuilder()
-                  .version(HttpClient.Version.HTTP_1_1)
-                  .connectTimeout(CALL)
-                  .build());
+  private final Supplier<HttpClient> http;
   private final LoadingCache<String, X509Certificate> certificates =
       CacheBuilder.newBuilder().maximumSize(100).build(CacheLoader.from(this::download));
 
   /** Anybody can make up names of certificates. */
   private final RateLimiter downloads = RateLimiter.create(10);
+
+  public SnsTopics(Outbound outbound) {
+    this.http = Suppliers.memoize(() -> outbound.http(CALL));
+  }
 
   /**
    * Checks topic, age and signature.
@@ -162,7 +162,12 @@ public final class SnsTopics {
   }
 
   private static String endpoint(AlertDelivery post, String topic) {
-    return post.settings().snsEndpoint().orElseGet(() -> atAws(topic));
+    return endpoint(post.settings(), topic);
+  }
+
+  /** Where the certificates of a topic are fetched. */
+  public static String endpoint(AlertSettings settings, String topic) {
+    return settings.snsEndpoint().orElseGet(() -> atAws(topic));
   }
 
   private static String atAws(String topic) {

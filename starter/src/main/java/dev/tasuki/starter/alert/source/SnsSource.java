@@ -1,5 +1,6 @@
 package dev.tasuki.starter.alert.source;
 
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.starter.alert.sender.AlertDelivery;
 import dev.tasuki.starter.alert.sender.PostedJson;
 import dev.tasuki.starter.alert.sender.SnsTopics;
@@ -15,10 +16,11 @@ final class SnsSource implements AlertSource {
   /** Text may begin with a brace too, as in {@code {job} has failed}. */
   private static final Pattern JSON_OBJECT = Pattern.compile("\\s*+\\{\\s*+[\"}]");
 
-  private final SnsTopics topics = new SnsTopics();
+  private final SnsTopics topics;
   private final Function<String, AlertSource> sources;
 
-  SnsSource(Function<String, AlertSource> sources) {
+  SnsSource(Function<String, AlertSource> sources, Outbound outbound) {
+    this.topics = new SnsTopics(outbound);
     this.sources = sources;
   }
 

@@ -1,0 +1,165 @@
+package dev.tasuki.protocol.doctor.outbound;
+
+import dev.tasuki.configuration.outbound.Authorities;
+import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.outbound.OutboundSettings;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.doctor.Checkup;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+/** Makes the checks that show which way a client takes, and whether it gets there. */
+public final class Ways {
+  private static final String PROXY = "outbound.proxy";
+  private static final String AUTHORITY = "outbound.certificate-authority";
+  private static final Duration ANSWER = Duration.ofSeconds(10);
+
+  private final Outbound outbound;
+  private final Locale language;
+  private final Messages messages;
+
+  /** Sends a request that changes nothing, with the client that the product uses. */
+  @FunctionalInterface
+  public interface Knock {
+    /** The status of the answer. */
+    int send() throws IOException;
+  }
+
+  private record Named(String part, Supplier<List<Diagnosis>> finding) implements Checkup {
+    @Override
+    public List<Diagnosis> look() {
+      return finding.get();
+    }
+  }
+
+  public Ways(Outbound outbound, Locale language) {
+    this.outbound = outbound;
+    this.language = language;
+    this.messages = Messages.of(Ways.class, language);
+  }
+
+  /** Of the settings themselves; none where nothing is set. */
+  public List<Checkup> settings() {
+    List<Checkup> all = new ArrayList<>();
+    if (outbound.choosesProxy()) {
+      all.add(new Named(PROXY, () -> List.of(Diagnosis.good(PROXY, proxy()))));
+    }
+    outbound
+        .settings()
+        .certificateAuthority()
+        .ifPresent(file -> all.add(new Named(AUTHORITY, () -> List.of(authorities(file)))));
+    return all;
+  }
+
+  private Diagnosis authorities(Path file) {
+    var _ = Authorities.read(file);
+    return Diagnosis.good(AUTHORITY, messages.text("authority", file));
+  }
+
+  private String proxy() {
+    return switch (outbound.settings().proxy()) {
+      case OutboundSettings.Unset _, OutboundSettings.Direct _ -> messages.text("proxy.none");
+      case OutboundSettings.Through through ->
+          messages.text(
+              outbound.proxyLogin().isPresent() ? "proxy.login" : "proxy.open",
+              through.proxy(),
+              through.written() ? "tasuki.yml" : "HTTPS_PROXY");
+      case OutboundSettings.Unusable(String variable) ->
+          throw new RunbookException(
+              RunbookError.CONFIGURATION_INVALID, Text.of("proxy.unusable", variable));
+    };
+  }
+
+  /** The same check. Where a proxy is set, its first finding and its problems name the way. */
+  public Checkup shown(Checkup checkup, Supplier<Text> way) {
+    return outbound.choosesProxy()
+        ? new Named(checkup.part(), () -> withWay(checkup.look(), way))
+        : checkup;
+  }
+
+  public Checkup shown(Checkup checkup, String url) {
+    return shown(checkup, () -> outbound.way(URI.create(url)));
+  }
+
+  private List<Diagnosis> withWay(List<Diagnosis> found, Supplier<Text> way) {
+    String words;
+    try {
+      words = way.get().in(language);
+    } catch (RunbookException noClient) {
+      // The check has met the same, and says so.
+      return found;
+    }
+    return found.stream()
+        .map(
+            one ->
+                one.wrong() || one.equals(found.getFirst())
+                    ? new Diagnosis(
+                        one.part(),
+                        one.condition(),
+                        messages.text("with-way", one.text(), words),
+                        one.mend())
+                    : one)
+        .toList();
+  }
+
+  /** Asks the server of a URL for its root. The path is left out: it may start something. */
+  public Checkup reach(String part, String url) {
+    return reach(part, url, () -> head(URI.create(url).resolve("/")));
+  }
+
+  /** Only the host of the URL is shown: the rest may hold a secret. */
+  public Checkup reach(String part, String url, Knock knock) {
+    return new Named(part, () -> List.of(reached(part, URI.create(url), knock)));
+  }
+
+  private Diagnosis reached(String part, URI url, Knock knock) {
+    String way = outbound.way(url).in(language);
+    String cause;
+    try {
+      int status = knock.send();
+      // Outside a tunnel, a proxy's refusal looks like an answer of the server.
+      boolean ofProxy =
+          (status == 401 || status == 403)
+              && url.getScheme().equals("http")
+              && outbound.proxyFor(url).isPresent();
+      if (!ofProxy && (status < 500 || status == 501)) {
+        return Diagnosis.good(part, messages.text("reached", url.getAuthority(), way));
+      }
+      cause = "HTTP " + status;
+    } catch (IOException e) {
+      cause = Sentences.in(CauseText.of(e), language);
+    }
+    return Diagnosis.degraded(
+        part,
+        messages.text("unreached", url.getAuthority(), way, cause),
+        messages.text(outbound.proxyFor(url).isPresent() ? "fix.proxy" : "fix.direct"));
+  }
+
+  private int head(URI url) throws IOException {
+    try (HttpClient http = outbound.http(ANSWER)) {
+      return http.send(
+              HttpRequest.newBuilder(url).timeout(ANSWER).HEAD().build(),
+              HttpResponse.BodyHandlers.discarding())
+          .statusCode();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+}
