@@ -94,6 +94,7 @@
       <includes>
         <include>conda-forge</include>
         <include>kubernetes/build</include>
+        <include>nodes/*</include>
         <include>postgresql/fetch</include>
       </includes>
       <fileMode>0755</fileMode>

@@ -5,8 +5,6 @@ import dev.tasuki.runbook.testing.RunbookTestAlert;
 import dev.tasuki.sandbox.alert.SourcePost;
 import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.aws.wire.WireModels;
-import dev.tasuki.sandbox.controlplane.RealCluster;
-import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
 import dev.tasuki.sandbox.process.Application;
 import dev.tasuki.sandbox.process.Await;
@@ -80,7 +78,7 @@ public final class Sandbox implements AutoCloseable {
                   part(
                       MotoServer.start(
                           tools.python(), options.ports().moto(), folder.log("moto"))));
-      this.kubernetes = part(startCluster());
+      this.kubernetes = part(SandboxCluster.kubernetes(options, cache, folder.file("kubernetes")));
       this.slack = part(SandboxSlack.start(options.ports().slack(), starterUrl(), people));
       this.systems = part(new FakeSystems());
       this.temporal = Await.result(server);
@@ -342,14 +340,6 @@ public final class Sandbox implements AutoCloseable {
   private <T extends AutoCloseable> T part(T part) {
     parts.push(part);
     return part;
-  }
-
-  private KubernetesCluster startCluster() {
-    int port = options.ports().kubernetes();
-    return switch (options.cluster()) {
-      case FAKE -> FakeKubernetes.start(port);
-      case REAL -> RealCluster.start(cache.fetchKubernetes(), folder.file("kubernetes"), port);
-    };
   }
 
   private ChildProcess launchTemporal() {

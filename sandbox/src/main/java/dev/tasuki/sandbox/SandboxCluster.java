@@ -3,9 +3,14 @@ package dev.tasuki.sandbox;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.sandbox.aws.ClusterController;
 import dev.tasuki.sandbox.aws.FakeAws;
+import dev.tasuki.sandbox.containers.ContainerCluster;
+import dev.tasuki.sandbox.controlplane.RealCluster;
+import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
 import dev.tasuki.sandbox.kubernetes.Manifests;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.tools.ToolsCache;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -30,6 +35,17 @@ final class SandboxCluster implements AutoCloseable {
     this.web = nodes + 2;
   }
 
+  /** Starts the kind of cluster that the options name, still without nodes. */
+  static KubernetesCluster kubernetes(SandboxOptions options, ToolsCache cache, Path folder) {
+    int port = options.ports().kubernetes();
+    return switch (options.cluster()) {
+      case FAKE -> FakeKubernetes.start(port);
+      case REAL -> RealCluster.start(cache.fetchKubernetes(), folder, port);
+      case CONTAINERS ->
+          RealCluster.on(ContainerCluster.start(options.home(), cache, folder, List.of()), port);
+    };
+  }
+
   static SandboxCluster start(FakeAws aws, KubernetesCluster kubernetes, int nodes) {
     aws.createGroup(GROUP, StateFolder.REGION + "a", nodes);
     ClusterController controller = ClusterController.start(aws, kubernetes, GROUP);
@@ -39,7 +55,7 @@ final class SandboxCluster implements AutoCloseable {
     kubernetes.addStatefulSet(Manifests.statefulSet(NAMESPACE, "orders", 2));
     kubernetes.addBudget(Manifests.budget(NAMESPACE, BUDGET, "web", cluster.needed()));
     if (!Await.until(PATIENCE, cluster::allPodsRun)) {
-      throw new IllegalStateException("the pods of the fake cluster do not start");
+      throw new IllegalStateException("the pods of the sandbox's cluster do not start");
     }
     return cluster;
   }
@@ -76,7 +92,8 @@ final class SandboxCluster implements AutoCloseable {
 
   private boolean allPodsRun() {
     List<? extends JsonNode> pods = kubernetes.pods();
-    return pods.size() == nodes + web + 2
+    return pods.stream().filter(pod -> pod.at("/metadata/labels").has("app")).count()
+            == nodes + web + 2
         && pods.stream().allMatch(pod -> pod.at("/status/phase").asText().equals("Running"));
   }
 

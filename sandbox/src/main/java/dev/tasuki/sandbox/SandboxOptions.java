@@ -34,13 +34,16 @@ public record SandboxOptions(
     Cluster cluster,
     Locale language) {
   private static final int NODES = 6;
+  private static final int REAL_NODES = 2;
 
   /** What its cluster is. */
   public enum Cluster {
     /** A fake in this process. */
     FAKE,
     /** A real control plane, whose programs are in the tools cache or are built into it. */
-    REAL
+    REAL,
+    /** A real control plane with real nodes, which run containers. It needs root. */
+    CONTAINERS
   }
 
   public SandboxOptions {
@@ -92,7 +95,8 @@ public record SandboxOptions(
 
   /** The same with another cluster. */
   public SandboxOptions on(Cluster other) {
+    int count = other == Cluster.CONTAINERS ? REAL_NODES : nodes;
     return new SandboxOptions(
-        home, folder, ports, nodes, environment, progress, neighbour, history, other, language);
+        home, folder, ports, count, environment, progress, neighbour, history, other, language);
   }
 }

@@ -8,10 +8,11 @@ import picocli.CommandLine.Option;
 final class ClusterOption {
   @Option(
       names = "--kubernetes",
-      paramLabel = "fake|real",
+      paramLabel = "fake|real|containers",
       description =
-          "A fake cluster in this process (default), or a real control plane. Building the"
-              + " real one needs Go and takes some minutes the first time.")
+          "A fake cluster in this process (default); a real control plane with simulated nodes,"
+              + " which Go builds in some minutes the first time; or real nodes that run"
+              + " containers, which need root on Linux.")
   String kubernetes = "fake";
 
   /** The arguments for the sandbox. "stand-in" is the former name of "fake". */
@@ -19,6 +20,7 @@ final class ClusterOption {
     return switch (kubernetes) {
       case "fake", "stand-in" -> List.of();
       case "real" -> List.of("--real");
+      case "containers" -> List.of("--containers");
       default -> throw command.wrongUsage("cluster.unknown", kubernetes);
     };
   }

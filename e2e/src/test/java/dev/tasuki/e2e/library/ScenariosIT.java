@@ -57,6 +57,7 @@ final class ScenariosIT {
         Boolean.getBoolean("tasuki.kill-matrix") ? String.join(",", ScenarioFiles.names()) : SAMPLE;
     List<String> all =
         Stream.of(System.getProperty("tasuki.scenarios", usual).split(","))
+            .filter(name -> !ScenarioFiles.read(name).containers())
             .sorted(
                 Comparator.comparing(name -> ScenarioFiles.read(name).configuration().toString()))
             .toList();

@@ -5,11 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,10 +18,10 @@ public final class ClusterEditor {
   private static final String DEFINITIONS =
       "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
-  private final ControlPlane plane;
+  private final RunningCluster plane;
   private final ApiServer api;
 
-  ClusterEditor(ControlPlane plane, ApiServer api) {
+  ClusterEditor(RunningCluster plane, ApiServer api) {
     this.plane = plane;
     this.api = api;
   }
@@ -34,7 +30,7 @@ public final class ClusterEditor {
   public void apply(JsonNode object) {
     String namespace = object.at("/metadata/namespace").asText();
     if (!namespace.isEmpty() && !api.ok("/api/v1/namespaces/" + namespace)) {
-      plane.namespace(namespace);
+      new ServiceAccounts(api, plane.admin()).namespace(namespace);
     }
     String version = object.path("apiVersion").asText();
     String kind = object.path("kind").asText();
@@ -129,15 +125,9 @@ public final class ClusterEditor {
     }
   }
 
-  /** From now on every container has written these lines. */
+  /** From now on every simulated container has written these lines. */
   public void log(List<String> lines) {
-    try {
-      Files.write(
-          plane.containerLog(),
-          lines.stream().map(line -> Instant.now() + " stdout F " + line).toList());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    plane.log(lines);
   }
 
   private Optional<String> resource(String version, String kind) {

@@ -2,7 +2,6 @@ package dev.tasuki.sandbox.controlplane;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.Permission;
-import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.process.Await;
@@ -53,7 +52,7 @@ public final class ControlPlane implements AutoCloseable {
       started(components.kwok(admin.certificateAuthority()));
       // Its first sign of life: pods need this account.
       started(components.controllerManager(admin.certificateAuthority()))
-          .awaitReady(PATIENCE, () -> api.ok(defaultAccount("default")));
+          .awaitReady(PATIENCE, () -> api.ok(ServiceAccounts.defaultOf("default")));
     } catch (RuntimeException e) {
       close();
       throw e;
@@ -115,25 +114,12 @@ public final class ControlPlane implements AutoCloseable {
    * @param name as for {@link #identity}
    */
   public Logins logins(String name, List<Permission.Rbac> permissions) {
-    ClusterRoles roles = ClusterRoles.split(permissions);
-    return new Logins(identity(name, roles.read()), identity(name + "-changes", roles.change()));
-  }
-
-  /**
-   * Gives the two of {@link #logins} exactly these rights from now on.
-   *
-   * @param had rights that they had before
-   */
-  void replaceRights(String name, ClusterRoles roles, ClusterRoles had) {
-    ServiceAccounts identities = new ServiceAccounts(api, admin);
-    identities.replace(name, roles.read(), had.read());
-    identities.replace(name + "-changes", roles.change(), had.change());
+    return new ServiceAccounts(api, admin).logins(name, permissions);
   }
 
   /** Makes a namespace and waits until it takes pods. */
   public void namespace(String name) {
-    api.create("/api/v1/namespaces", ControlPlaneObjects.namespace(name));
-    await("the default account of namespace " + name, () -> api.ok(defaultAccount(name)));
+    new ServiceAccounts(api, admin).namespace(name);
   }
 
   /**
@@ -187,10 +173,6 @@ public final class ControlPlane implements AutoCloseable {
           "%s is not there after %d s; the logs beside \"%s\" say more"
               .formatted(what, PATIENCE.toSeconds(), components.auditLog()));
     }
-  }
-
-  private static String defaultAccount(String namespace) {
-    return "/api/v1/namespaces/%s/serviceaccounts/default".formatted(namespace);
   }
 
   private static boolean takesPods(JsonNode node) {

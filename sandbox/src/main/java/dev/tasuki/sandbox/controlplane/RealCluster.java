@@ -15,47 +15,52 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** A real control plane as the cluster of a sandbox; kwok simulates its kubelets. */
+/** A real control plane as the cluster of a sandbox, with simulated or real nodes. */
 public final class RealCluster implements KubernetesCluster {
   private static final String NODES = "/api/v1/nodes";
-
-  private static final String ILL = "tasuki.dev/unhealthy";
   private static final String WORKER = "tasuki";
   private static final List<String> READS = List.of("get", "list");
 
-  private final ControlPlane plane;
+  private final RunningCluster plane;
   private final ApiServer api;
   private final ApiProxy proxy;
   private final Logins worker;
   private ClusterRoles rights;
 
-  private RealCluster(ControlPlane plane, int port) {
+  private RealCluster(RunningCluster plane, int port) {
     this.plane = plane;
     this.api = new ApiServer(plane.admin());
     this.proxy = ApiProxy.start(plane.admin(), port);
     this.rights = ClusterRoles.split(permissions());
-    this.worker = proxy.by(plane.logins(WORKER, permissions()));
+    this.worker = proxy.by(new ServiceAccounts(api, plane.admin()).logins(WORKER, permissions()));
   }
 
   /**
-   * Starts one.
+   * Starts one whose kubelets kwok simulates.
    *
    * @param folder of its files and logs
    * @param port of 127.0.0.1 at which it is reached; 0 for any that is free
    */
   public static RealCluster start(KubernetesPrograms programs, Path folder, int port) {
-    ControlPlane plane = ControlPlane.start(programs, folder);
+    return on(new SimulatedNodes(ControlPlane.start(programs, folder)), port);
+  }
+
+  /** On a cluster that runs already, and is closed with this. */
+  public static RealCluster on(RunningCluster plane, int port) {
     try {
       return new RealCluster(plane, port);
     } catch (RuntimeException e) {
       plane.close();
       throw e;
     }
+  }
+
+  public RunningCluster running() {
+    return plane;
   }
 
   /** What the catalogue's actions need; no right to change just anything. */
@@ -78,7 +83,9 @@ public final class RealCluster implements KubernetesCluster {
 
   /** From now on the worker may do exactly this; the API server knows when this returns. */
   public void allow(ClusterRoles roles) {
-    plane.replaceRights(WORKER, roles, rights);
+    ServiceAccounts accounts = new ServiceAccounts(api, plane.admin());
+    accounts.replace(WORKER, roles.read(), rights.read());
+    accounts.replace(WORKER + "-changes", roles.change(), rights.change());
     rights = roles;
   }
 
@@ -137,12 +144,9 @@ public final class RealCluster implements KubernetesCluster {
     return proxy.hold(matcher, moment);
   }
 
-  /** Its status is for kwok to write. */
   @Override
   public void addNode(ObjectNode node) {
-    ObjectNode bare = node.deepCopy();
-    bare.remove("status");
-    api.create(NODES, typed("v1", "Node", bare));
+    plane.addNode(node);
   }
 
   @Override
@@ -171,7 +175,7 @@ public final class RealCluster implements KubernetesCluster {
       pod.putArray("containers")
           .addObject()
           .put("name", "main")
-          .put("image", "registry.example/" + set.at("/metadata/name").asText() + ":1");
+          .put("image", plane.imageOf(set.at("/metadata/name").asText()));
     }
     api.create("/apis/apps/v1/namespaces/" + namespace + "/" + resource, whole);
   }
@@ -200,32 +204,12 @@ public final class RealCluster implements KubernetesCluster {
 
   @Override
   public void nodeReady(String name, boolean ready) {
-    Map<String, Object> annotations = new TreeMap<>();
-    // kwok leaves a node alone that has it, and fixes it when it is gone.
-    annotations.put(ILL, ready ? null : "true");
-    api.merge(NODES + "/" + name, Map.of("metadata", Map.of("annotations", annotations)));
-    if (!ready) {
-      api.merge(
-          NODES + "/" + name + "/status",
-          Map.of(
-              "status",
-              Map.of(
-                  "conditions",
-                  List.of(
-                      Map.of(
-                          "type",
-                          "Ready",
-                          "status",
-                          "False",
-                          "reason",
-                          "KubeletNotReady",
-                          "message",
-                          "container runtime network not ready")))));
-    }
+    plane.nodeReady(name, ready);
   }
 
   @Override
   public void removeNode(String name) {
+    plane.powerOff(name);
     api.delete(NODES + "/" + name);
     for (JsonNode pod : pods()) {
       if (pod.at("/spec/nodeName").asText().equals(name)) {
@@ -269,7 +253,7 @@ public final class RealCluster implements KubernetesCluster {
    */
   @Override
   public Optional<ForPeople> forPeople(String context) {
-    return Optional.of(new ForPeople(plane.person().kubeconfig(context), plane.kubectl()));
+    return Optional.of(plane.forPeople(context));
   }
 
   @Override

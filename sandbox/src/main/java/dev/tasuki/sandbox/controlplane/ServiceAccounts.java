@@ -14,7 +14,7 @@ final class ServiceAccounts {
   private static final String ACCOUNTS = "/api/v1/namespaces/" + NAMESPACE + "/serviceaccounts";
   private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/";
   private static final Duration VALID = Duration.ofHours(12);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   private final ApiServer api;
   private final ApiAccess admin;
@@ -22,6 +22,25 @@ final class ServiceAccounts {
   ServiceAccounts(ApiServer api, ApiAccess admin) {
     this.api = api;
     this.admin = admin;
+  }
+
+  /** The path of the account that pods have by default. */
+  static String defaultOf(String namespace) {
+    return "/api/v1/namespaces/%s/serviceaccounts/default".formatted(namespace);
+  }
+
+  /** Makes a namespace, and waits for that account, without which it takes no pods. */
+  void namespace(String name) {
+    api.create("/api/v1/namespaces", ControlPlaneObjects.namespace(name));
+    if (!Await.until(PATIENCE, () -> api.ok(defaultOf(name)))) {
+      throw new IllegalStateException("the namespace " + name + " gets no default account");
+    }
+  }
+
+  /** Makes two: NAME has what of this is for reading, NAME-changes all else. */
+  Logins logins(String name, List<Permission.Rbac> permissions) {
+    ClusterRoles roles = ClusterRoles.split(permissions);
+    return new Logins(make(name, roles.read()), make(name + "-changes", roles.change()));
   }
 
   /** Makes one, and waits until the API server knows of its rights. */

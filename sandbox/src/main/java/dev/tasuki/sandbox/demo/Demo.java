@@ -31,7 +31,10 @@ import java.util.stream.Stream;
 /** One recovery on a running sandbox. */
 final class Demo {
   private static final Duration GLANCE = Duration.ofMillis(300);
-  private static final Duration UNATTENDED_LIMIT = Duration.ofMinutes(5);
+
+  /** On real nodes, the drain alone waits two minutes for pods that no kubelet ends. */
+  private static final Duration UNATTENDED_LIMIT = Duration.ofMinutes(8);
+
   private static final Duration WORTH_A_WORD = Duration.ofSeconds(15);
   private static final Duration AFTERMATH = Duration.ofSeconds(20);
 

@@ -22,19 +22,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Predicate;
 
 /**
  * {@code demo [--scenario NAME] [--unattended] [--keep] [--state FOLDER] [--real]}, {@code up
  * [--state FOLDER] [--real] [--aws FILE]} and {@code tools [--kubernetes]}; {@code --real} is for a
- * real Kubernetes control plane. It needs the system property {@code tasuki.home} or the variable
- * {@code TASUKI_HOME}: the checkout, built, or what the archive unpacks to.
+ * real Kubernetes control plane, and {@code --containers} in its place for real nodes too. It needs
+ * the system property {@code tasuki.home} or the variable {@code TASUKI_HOME}: the checkout, built,
+ * or what the archive unpacks to.
  *
  * <p>Ends with 0 when everything held, 1 when something did not, 2 on wrong usage, 3 when something
  * that is needed is missing.
  */
 public final class DemoApplication {
   private static final Set<String> FLAGS =
-      Set.of("--unattended", "--keep", "--kubernetes", "--real");
+      Set.of("--unattended", "--keep", "--kubernetes", "--real", "--containers");
 
   private final Map<String, String> environment;
   private final Screen screen;
@@ -97,8 +99,7 @@ public final class DemoApplication {
     if (!FLAGS.containsAll(rest)) {
       return usage();
     }
-    SandboxOptions.Cluster cluster =
-        rest.contains("--real") ? SandboxOptions.Cluster.REAL : SandboxOptions.Cluster.FAKE;
+    SandboxOptions.Cluster cluster = cluster(rest);
     return switch (command) {
       case "demo" -> {
         Optional<Keyboard> keyboard =
@@ -114,6 +115,13 @@ public final class DemoApplication {
       case "tools" -> tools(rest.contains("--kubernetes"));
       default -> usage();
     };
+  }
+
+  private static SandboxOptions.Cluster cluster(List<String> flags) {
+    if (flags.contains("--containers")) {
+      return SandboxOptions.Cluster.CONTAINERS;
+    }
+    return flags.contains("--real") ? SandboxOptions.Cluster.REAL : SandboxOptions.Cluster.FAKE;
   }
 
   private static Optional<Path> takePath(List<String> arguments, String option) {
@@ -177,15 +185,24 @@ public final class DemoApplication {
       if (!asked) {
         screen.line(messages.text("scenario.unknown", name));
       }
-      ScenarioFiles.names()
-          .forEach(known -> screen.line("  " + known + ": " + story(ScenarioFiles.read(known))));
+      list(_ -> true);
       return asked ? 0 : 2;
     }
     FailureScenario written = ScenarioFiles.read(name);
+    SandboxOptions.Cluster needed = cluster;
+    if (written.containers()) {
+      needed = SandboxOptions.Cluster.CONTAINERS;
+    } else if (written.usesCluster()) {
+      if (cluster == SandboxOptions.Cluster.CONTAINERS) {
+        screen.line(messages.text("scenario.simulated", name));
+        list(FailureScenario::containers);
+        return 2;
+      }
+      needed = SandboxOptions.Cluster.REAL;
+    }
     screen.line(messages.text("scenario.banner", story(written), written.runbook()));
     tellWhenStopped();
-    SandboxOptions options =
-        options(state).on(written.usesCluster() ? SandboxOptions.Cluster.REAL : cluster);
+    SandboxOptions options = options(state).on(needed);
     try (ScenarioSandbox scenarios = new ScenarioSandbox(options, !written.metrics().isEmpty())) {
       FailureScenario scenario = scenarios.prepare(name);
       links(scenarios.sandbox());
@@ -194,6 +211,15 @@ public final class DemoApplication {
     } catch (IOException | IllegalStateException e) {
       screen.line(messages.text("scenario.failed", String.valueOf(e.getMessage()), state));
       return 1;
+    }
+  }
+
+  private void list(Predicate<FailureScenario> wanted) {
+    for (String name : ScenarioFiles.names()) {
+      FailureScenario scenario = ScenarioFiles.read(name);
+      if (wanted.test(scenario)) {
+        screen.line("  " + name + ": " + story(scenario));
+      }
     }
   }
 

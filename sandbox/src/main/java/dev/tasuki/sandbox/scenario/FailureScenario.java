@@ -11,6 +11,7 @@ import java.util.SortedMap;
 public record FailureScenario(
     String runbook,
     SortedMap<String, String> story,
+    boolean containers,
     Optional<String> target,
     Optional<ObjectNode> configuration,
     Optional<ObjectNode> aws,

@@ -236,6 +236,15 @@ public final class ToolsCache {
     return fetchedByScript("mariadb", "MariaDB");
   }
 
+  /**
+   * The folder that {@code tools/nodes/fetch} fills for a cluster with real nodes.
+   *
+   * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
+   */
+  public Path fetchNodes() {
+    return fetchedByScript("nodes", "the programs of real nodes");
+  }
+
   private Path fetchedByScript(String name, String title) {
     Path fetch = home.resolve("tools").resolve(name).resolve("fetch");
     return cache.of(

@@ -1,0 +1,40 @@
+package dev.tasuki.e2e.library;
+
+import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.e2e.containers.NeedsContainers;
+import dev.tasuki.sandbox.scenario.ScenarioFiles;
+import dev.tasuki.sandbox.scenario.ScenarioSandbox;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** As {@link ScenariosIT}, for the scenarios whose pods run in real containers. */
+@OnlyInKillMatrix
+@ExtendWith(NeedsContainers.class)
+final class ContainerScenariosIT {
+  @TempDir private static Path folder;
+  @AutoClose private static ScenarioSandbox scenarios;
+
+  @BeforeAll
+  static void start() throws IOException {
+    scenarios = new ScenarioSandbox(NeedsContainers.sandboxOptions(folder), false);
+  }
+
+  static List<String> names() {
+    return ScenarioFiles.names().stream()
+        .filter(name -> ScenarioFiles.read(name).containers())
+        .toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("names")
+  void itsRunbookFixesIt(String name) throws IOException {
+    ScenariosIT.assertFixed(scenarios, name);
+  }
+}
