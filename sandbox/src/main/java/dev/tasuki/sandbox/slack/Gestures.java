@@ -277,7 +277,13 @@ public final class Gestures {
             "team",
             Map.of("id", slack.options().team()),
             "user",
-            Map.of("id", user(), "username", sender.user().name(), "team_id", sender.team()),
+            Map.of(
+                "id",
+                user(),
+                "username",
+                sender.user().name(),
+                "team_id",
+                slack.directory().home(user()).orElse(sender.team())),
             "api_app_id",
             sender.app(),
             "trigger_id",
@@ -288,7 +294,17 @@ public final class Gestures {
   }
 
   /** Slack shows a user what its own request came to. */
-  private Answer send(Map<String, Object> payload) throws InterruptedException {
+  private Answer send(Map<String, Object> own) throws InterruptedException {
+    Map<String, Object> payload = new TreeMap<>(own);
+    slack
+        .directory()
+        .organization()
+        .map(
+            id ->
+                own.containsKey("command")
+                    ? Map.of("enterprise_id", id)
+                    : Map.of("enterprise", Map.of("id", id)))
+        .ifPresent(payload::putAll);
     Answer answer = slack.deliver(payload, sender.signing());
     if (answer.status() != 200) {
       workspace.tell(

@@ -49,6 +49,41 @@ class SlackMembersIT {
   }
 
   @Test
+  void inAGridAMemberWhoseHomeIsAnotherWorkspaceClicksAndTypes() throws Exception {
+    fixture.slack.directory().joinGrid("E0ORG");
+    fixture.slack.directory().inGrid(SlackFixture.ALICE, "E0ORG", "T0HOME", ours());
+    alice.command("help");
+    alice.awaitTold("/runbook start");
+    approve(alice, "Approved");
+    assertThat(fixture.service.counted).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "E0ORG,false,true",
+    "E0FOREIGN,false,true",
+    "E0FOREIGN,true,true",
+    "E0ORG,true,false"
+  })
+  void inAGridOnlyThoseClickWhomSlackConfirmsAsMembersOfTheWorkspace(
+      String organization, boolean member, boolean mayAsk) throws Exception {
+    fixture.slack.directory().joinGrid("E0ORG");
+    fixture
+        .slack
+        .directory()
+        .inGrid(SlackFixture.ALICE, organization, "T0HOME", member ? ours() : "T0SALES");
+    if (!mayAsk) {
+      fixture.slack.takeScope("users:read");
+    }
+    approve(alice, "T0HOME");
+    assertThat(fixture.service.counted).isEmpty();
+  }
+
+  private String ours() {
+    return fixture.slack.options().team();
+  }
+
+  @Test
   void thePayloadOfAnotherAppIsRefused() throws Exception {
     approve(alice.byApp("A0OTHER"), "A0OTHER");
     assertThat(fixture.service.counted).isEmpty();

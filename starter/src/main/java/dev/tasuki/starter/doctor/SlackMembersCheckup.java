@@ -16,6 +16,7 @@ import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.slack.app.SlackApp;
+import dev.tasuki.starter.slack.SlackWorkspace;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
@@ -181,7 +182,10 @@ final class SlackMembersCheckup implements Checkup {
             Diagnosis.unknown(
                 MEMBERS, messages.text("people.unasked"), messages.text("scopes.fix")));
       }
-      if (!answer.isOk() || answer.getUser().isDeleted() || answer.getUser().isRestricted()) {
+      if (!answer.isOk()
+          || answer.getUser().isDeleted()
+          || answer.getUser().isRestricted()
+          || !new SlackWorkspace(settings.team()).has(answer.getUser())) {
         strangers.add(
             Diagnosis.degraded(
                 MEMBERS + "." + member.name(),

@@ -61,7 +61,13 @@ final class SlackMembers {
 
   /** The person by {@code tasuki.yml} alone; Slack is not asked. */
   PersonRequest configured(SlackRequest request) {
-    request.teams().forEach(this::checkTeam);
+    String organization = request.organization();
+    if (organization.isEmpty()) {
+      request.teams().forEach(this::checkTeam);
+    } else if (!organization.equals(settings.slack().team())
+        && !organization.equals(request.workspace())) {
+      checkTeam(request.workspace());
+    }
     Person person =
         settings
             .people()
@@ -91,6 +97,10 @@ final class SlackMembers {
                                   .call(m -> m.usersInfo(r -> r.user(id).includeLocale(true)))
                                   .getUser()));
       user.ifPresent(this::checkMember);
+      // In a Grid, a click names the user's home workspace. Only Slack knows the user's others.
+      if (user.filter(one -> workspace().has(one, request.organization())).isEmpty()) {
+        request.teams().forEach(this::checkTeam);
+      }
       return new PersonRequest(
           request,
           visit.person(),
@@ -135,18 +145,13 @@ final class SlackMembers {
     if (user.isRestricted() || user.isUltraRestricted() || user.isStranger() || user.isBot()) {
       throw refused("who.guest", user.getId());
     }
-    // In Enterprise Grid a person has one home and is in several workspaces.
-    boolean alsoHere =
-        Optional.ofNullable(user.getEnterpriseUser())
-            .filter(
-                grid ->
-                    settings.slack().team().equals(grid.getEnterpriseId())
-                        || (grid.getTeams() != null
-                            && grid.getTeams().contains(settings.slack().team())))
-            .isPresent();
-    if (!alsoHere) {
+    if (!workspace().has(user)) {
       checkTeam(String.valueOf(user.getTeamId()));
     }
+  }
+
+  private SlackWorkspace workspace() {
+    return new SlackWorkspace(settings.slack().team());
   }
 
   private void checkTeam(String team) {

@@ -33,6 +33,16 @@ public record SlackRequest(JsonNode json) {
         at("/team_id", "/team/id", "/user/team_id"), at("/user/team_id", "/team_id", "/team/id"));
   }
 
+  /** The Enterprise Grid organization in which it was done; empty outside of one. */
+  public String organization() {
+    return at("/enterprise_id", "/enterprise/id", "/team/enterprise_id");
+  }
+
+  /** The workspace in which it was done. An app of a whole organization may be told only that. */
+  public String workspace() {
+    return at("/team_id", "/team/id", "/enterprise/id", "/user/team_id");
+  }
+
   public String app() {
     return at("/api_app_id");
   }
