@@ -145,7 +145,7 @@ public final class SlackApi implements AutoCloseable {
         ChatUpdateRequest.builder()
             .channel(channel)
             .ts(ts)
-            .text(message.text())
+            .text(message.textOfUpdate())
             .parse("none")
             .linkNames(false)
             .blocksAsString(message.blocks())

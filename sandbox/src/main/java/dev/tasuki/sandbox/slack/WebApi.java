@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.slack;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.SortedMap;
 /** The methods of the Web API, with Slack's own words for what is wrong. */
 final class WebApi {
   private static final int LONGEST_TEXT = 40_000;
+  private static final int UPDATE_BYTES = 4_000;
   private static final int PAGE = 100;
 
   private final Workspace workspace;
@@ -105,6 +107,9 @@ final class WebApi {
         workspace
             .message(in.getOrDefault("ts", ""))
             .orElseThrow(() -> new Refusal("message_not_found"));
+    if (text(in).getBytes(StandardCharsets.UTF_8).length > UPDATE_BYTES) {
+      throw new Refusal("msg_too_long");
+    }
     ChannelMessage edited = message.edited(text(in), blocks(in), metadata(in));
     workspace.put(edited);
     return ok("channel", channel, "ts", edited.ts(), "text", edited.text());

@@ -1,6 +1,10 @@
 package dev.tasuki.slack.blockkit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.tasuki.values.json.Json;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.util.List;
 
 /**
@@ -12,6 +16,9 @@ import java.util.List;
 public record SlackMessage(String text, String blocks) {
   public static final int LONGEST_TEXT = 4000;
   private static final int MOST_BLOCKS = 50;
+
+  /** Of the text of {@code chat.update}. Slack documents characters, and counts UTF-8 bytes. */
+  private static final int UPDATE_BYTES = 4000;
 
   /** Slack refuses a message whose blocks have about 13,000 characters together. */
   public static final int LONGEST_BLOCKS = 10_000;
@@ -40,6 +47,22 @@ public record SlackMessage(String text, String blocks) {
 
   /** The text alone, for when Slack refuses the blocks. */
   public SlackMessage withoutBlocks(String hint) {
-    return new SlackMessage(text + "\n" + hint, "[]");
+    String last = "\n" + hint;
+    return new SlackMessage(within(UPDATE_BYTES - last.getBytes(UTF_8).length) + last, "[]");
+  }
+
+  /** As much of the text as an update of a message may have. */
+  public String textOfUpdate() {
+    return within(UPDATE_BYTES);
+  }
+
+  /** Never ends in half of a character, an escape, a link or a date. */
+  private String within(int bytes) {
+    if (text.getBytes(UTF_8).length <= bytes) {
+      return text;
+    }
+    CharBuffer read = CharBuffer.wrap(text);
+    UTF_8.newEncoder().encode(read, ByteBuffer.allocate(bytes - "…".getBytes(UTF_8).length), true);
+    return text.substring(0, read.position()).replaceFirst("(<[^>]*|&[a-z]*)\\z", "") + "…";
   }
 }

@@ -1,8 +1,11 @@
 package dev.tasuki.activities.tests.slack;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
 import dev.tasuki.sandbox.slack.ChannelPage;
 import dev.tasuki.sandbox.slack.Markup;
 import dev.tasuki.sandbox.slack.SlackFixture;
@@ -37,6 +40,21 @@ class LongAndMarkedTextTest {
       fixture.announce(Views.running(now, summary), new TreeMap<>());
       assertThat(new ChannelPage().channel(fixture.slack.messages()))
           .contains("What is wrong", Markup.escape(summary));
+    }
+  }
+
+  @Test
+  void aJapaneseMessageOfMoreThanFourThousandBytesIsStillUpdated() throws Exception {
+    try (SlackFixture fixture = new SlackFixture()) {
+      var posted = fixture.announce(Views.running(now, "短い"), new TreeMap<>());
+      String words = "障".repeat(1_000);
+      RunView view = Views.view(now, words, RunState.DONE, StepState.DONE, List.of());
+      view = Views.replacing(view, "Replace a node", words);
+      view = Views.replacing(view, "\"reason\":\"\"", "\"reason\":\"" + words + "\"");
+      view = Views.replacing(view, "asks for approval", words);
+      fixture.announce(view, posted);
+      assertThat(fixture.slack.messages().getFirst().text().getBytes(UTF_8).length)
+          .isBetween(3_900, 4_000);
     }
   }
 
