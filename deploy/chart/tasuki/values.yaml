@@ -67,4 +67,5 @@ networkPolicy:                  # peers are written as in a NetworkPolicy, such 
   temporalAt: []                # left out: anywhere, at the port of config.temporal.address
   apiServerAt: []               # left out: anywhere, at this port and at 443
   apiServerPort: 6443
+  podIdentity: true             # lets all pods get credentials from the EKS Pod Identity Agent
   egress: []                    # more rules, for all pods: what your runbooks reach besides HTTPS

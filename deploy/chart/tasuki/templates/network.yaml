@@ -29,6 +29,11 @@ spec:
       {{- end }}
     # AWS, Slack, PagerDuty, and API servers that listen there.
     - ports: [{ port: 443 }]
+    {{- if .podIdentity }}
+    # The EKS Pod Identity Agent.
+    - ports: [{ port: 80 }]
+      to: [{ ipBlock: { cidr: 169.254.170.23/32 } }, { ipBlock: { cidr: "fd00:ec2::23/128" } }]
+    {{- end }}
     {{- with .egress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

@@ -5,14 +5,19 @@ import dev.tasuki.activities.aws.call.AwsError;
 import dev.tasuki.activities.aws.call.NoAwsAnswer;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.configuration.targets.AccountRole;
+import dev.tasuki.configuration.targets.AccountRole.Narrowing;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.iam.IdentityRights;
 import dev.tasuki.runbook.iam.LeastRights;
+import dev.tasuki.runbook.iam.SessionPolicies;
 import dev.tasuki.values.message.Messages;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -27,6 +32,7 @@ public final class AccountCheckup implements Checkup {
   private final Account account;
   private final ConfiguredAccounts accounts;
   private final Supplier<LeastRights> needed;
+  private final Locale language;
   private final Messages messages;
 
   public AccountCheckup(
@@ -34,6 +40,7 @@ public final class AccountCheckup implements Checkup {
     this.account = account;
     this.accounts = accounts;
     this.needed = needed;
+    this.language = language;
     this.messages = Messages.of(AccountCheckup.class, language);
   }
 
@@ -44,7 +51,7 @@ public final class AccountCheckup implements Checkup {
 
   @Override
   public List<Diagnosis> look() {
-    Diagnosis reads = reached(part(), account.read());
+    Diagnosis reads = reached(part(), account.read(), AccountCheckup::policiesOfRead);
     if (reads.wrong()) {
       return List.of(reads);
     }
@@ -55,7 +62,7 @@ public final class AccountCheckup implements Checkup {
       if (!account.changeable()) {
         return List.of(reads, read, Diagnosis.leftOut(change, messages.text("unchanged")));
       }
-      Diagnosis changes = reached(change, account.change());
+      Diagnosis changes = reached(change, account.change(), this::policiesOfChange);
       return List.of(
           reads,
           read,
@@ -68,15 +75,38 @@ public final class AccountCheckup implements Checkup {
         account, account.regions().getFirst(), accounts.outsideRuns(account, role));
   }
 
-  private Diagnosis reached(String part, Optional<AccountRole> role) {
+  private static List<String> policiesOfRead(Narrowing narrowing) {
+    return new SessionPolicies("ec2", "DescribeInstances").ofRead(narrowing);
+  }
+
+  /** The narrowest alone, which runs ask for first. */
+  private List<String> policiesOfChange(Narrowing narrowing) {
+    Map<String, Object> request = Map.of("instanceIds", List.of("i-00000000000000000"));
+    return new SessionPolicies("ec2", "TerminateInstances")
+        .ofChange(narrowing, account, account.regions().getFirst(), request).stream()
+            .limit(1)
+            .toList();
+  }
+
+  /** A role is assumed as a run assumes it: with a session policy. */
+  private Diagnosis reached(
+      String part, Optional<AccountRole> role, Function<Narrowing, List<String>> policies) {
+    String region = account.regions().getFirst();
     try {
-      GetCallerIdentityResponse who = caller(role);
+      GetCallerIdentityResponse who =
+          accounts.caller(
+              account,
+              region,
+              accounts.credentials(account, role, region, SessionNames.WORKER, policies));
       return account.id().equals(who.account())
           ? Diagnosis.good(part, messages.text("good", who.arn()))
           : Diagnosis.degraded(
               part,
               messages.text("other", who.arn(), who.account(), account.id()),
               messages.text("other.fix", account.name()));
+    } catch (RunbookException e) {
+      String why = messages.text("refused", e.text().in(language));
+      return new Diagnosis(part, Diagnosis.Condition.DEGRADED, why, Optional.empty());
     } catch (SdkException e) {
       return Diagnosis.degraded(
           part,

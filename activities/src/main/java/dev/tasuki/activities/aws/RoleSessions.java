@@ -18,6 +18,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.core.exception.SdkClientException;
@@ -27,6 +31,11 @@ import software.amazon.awssdk.services.sts.model.PackedPolicyTooLargeException;
 
 /** Assumes roles. A session stays in this worker's memory, and is renewed before it ends. */
 final class RoleSessions {
+  private static final Logger LOG = LoggerFactory.getLogger(RoleSessions.class);
+
+  /** Of the packed limit, as STS says in its refusal. */
+  private static final Pattern PERCENT = Pattern.compile("\\d{1,5}%");
+
   /** The most that AWS gives a role that another role assumes. */
   private static final Duration ASKED = Duration.ofHours(1);
 
@@ -98,9 +107,18 @@ final class RoleSessions {
       try {
         return send(wanted, request.policy(policies.hasNext() ? policies.next() : null).build());
       } catch (PackedPolicyTooLargeException e) {
+        String size =
+            PERCENT
+                .matcher(String.valueOf(e.getMessage()))
+                .results()
+                .map(MatchResult::group)
+                .findFirst()
+                .orElse(">100%");
+        Text refusal = Text.of("role.packed", wanted.role().arn(), size, wanted.account().name());
         if (!policies.hasNext()) {
-          throw e;
+          throw new RunbookException(RunbookError.TARGET_DENIED, refusal);
         }
+        LOG.warn("session {} gets a less narrow policy: {}", wanted.names().session(), refusal);
       }
     }
   }

@@ -3,6 +3,9 @@ package dev.tasuki.activities.tests.aws;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.tasuki.activities.aws.AccountCheckup;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.catalogue.StandardCatalogue;
@@ -23,9 +26,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 class AccountAccessIT {
   private static final String STOP = "ec2 StopInstances instanceIds: [i-00000001]";
+  private static final String TOO_LARGE =
+      "faults: [{ operation: 'sts:AssumeRole', fault: error, error: PackedPolicyTooLarge, times: 3,"
+          + " message: 'Packed policy consumes 118% of allotted space, please use smaller policy.' }]";
   private static final AwsCall READ = AccountUnderTest.call("ec2 DescribeInstances");
 
   @TempDir Path folder;
@@ -84,6 +91,39 @@ class AccountAccessIT {
     assertThat(assumed("Policy").getLast())
         .contains("ec2:StopInstances")
         .doesNotContain("i-00000001");
+  }
+
+  @Test
+  void eachFallbackToAWiderPolicyIsLoggedAndTheLastRefusalNamesTheRemedy() {
+    shop.calls.read(shop.step(), READ);
+    shop.aws.play(TOO_LARGE);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    Logger logger = (Logger) LoggerFactory.getLogger("dev.tasuki.activities.aws.RoleSessions");
+    log.start();
+    logger.addAppender(log);
+    try {
+      refused("disableSessionTags");
+    } finally {
+      logger.detachAppender(log);
+    }
+    assertThat(log.list)
+        .hasSize(1)
+        .allSatisfy(
+            line -> assertThat(line.getFormattedMessage()).contains("tasuki-change", "118%"));
+  }
+
+  @Test
+  void theDoctorSendsTheSessionPoliciesOfARun() {
+    var _ = doctorOfChanges();
+    assertThat(assumed("Policy"))
+        .anyMatch(policy -> policy.contains("ec2:Describe*") && !policy.contains("Terminate"))
+        .anyMatch(policy -> policy.contains("instance/i-"));
+  }
+
+  @Test
+  void theDoctorSaysThatStsCannotPackAPolicy() {
+    shop.aws.play(TOO_LARGE);
+    assertThat(doctorOfChanges().line()).contains("118%", "disableSessionTags");
   }
 
   @Test

@@ -20,6 +20,18 @@ class ChartIT {
   @TempDir private Path folder;
 
   @Test
+  void podsReachThePodIdentityAgentUnlessThatIsSwitchedOff() throws Exception {
+    Path small = HelmChart.example("small");
+    Path off =
+        Files.writeString(folder.resolve("off.yaml"), "networkPolicy: { podIdentity: false }");
+    HelmChart chart = new HelmChart(folder);
+
+    assertThat(chart.template("tasuki", List.of(small)).ofSuccess())
+        .containsPattern("port: 80 }]\\s+to: .*169.254.170.23/32.*fd00:ec2::23/128");
+    assertThat(chart.template("tasuki", List.of(small, off)).ofSuccess()).doesNotContain("169.254");
+  }
+
+  @Test
   void aJournalGetsItsVolumeInEveryPodAndTheStarterItsRole() throws Exception {
     Path file =
         Files.writeString(
