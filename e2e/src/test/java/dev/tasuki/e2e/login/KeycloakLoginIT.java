@@ -128,7 +128,7 @@ final class KeycloakLoginIT {
       var _ = Await.until(PATIENCE, () -> OPEN.matcher(read(said)).find() || !login.alive());
       Matcher open = found(OPEN, read(said));
       URI page = URI.create(open.group(1));
-      String signIn = submit(page, visit(page, ""), "device_user_code=" + open.group(2));
+      String signIn = visit(URI.create(page + "?user_code=" + open.group(2)), "");
       String consent = submit(page, signIn, "username=" + user + "&password=" + user);
       var _ = submit(page, consent, "accept=Yes&code=" + found(CONSENT, consent).group(1));
       assertThat(Await.until(PATIENCE, () -> !login.alive())).isTrue();
