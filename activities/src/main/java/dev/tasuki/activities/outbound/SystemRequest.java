@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import okhttp3.Headers;
@@ -30,6 +31,9 @@ import okhttp3.RequestBody;
 public final class SystemRequest {
   private static final int MOST_MEBIBYTES = 4;
   private static final int REDIRECTS = 3;
+
+  /** How Jira refuses what an anonymous user may not see or do. */
+  private static final Set<Integer> ANONYMOUS = Set.of(400, 404);
 
   private final SystemClient client;
   private final String method;
@@ -168,6 +172,13 @@ public final class SystemRequest {
   }
 
   private SystemAnswer answer(Request request, OutboundHttp.Received received, boolean change) {
+    // A change that the system has taken from an anonymous user has happened all the same.
+    boolean mayMislead =
+        received.status() / 100 == 2 ? !change : ANONYMOUS.contains(received.status());
+    if (mayMislead && isAnonymous(received.headers())) {
+      throw HttpFailures.refused(
+          RunbookError.TARGET_DENIED, Text.of("http.anonymous", client.name()));
+    }
     KnownSecrets secrets = client.secretsWith(request.headers());
     Optional<JsonNode> json = received.cut() ? Optional.empty() : parsed(received.text());
     if (received.status() / 100 != 2) {
@@ -184,6 +195,14 @@ public final class SystemRequest {
         client.name(),
         json.orElseThrow(() -> HttpFailures.unexpected(client.name(), "JSON")),
         secrets);
+  }
+
+  /** With an expired token Jira answers as it does to anybody: it finds nothing. */
+  private static boolean isAnonymous(Headers headers) {
+    String login = String.join(",", headers.values("X-Seraph-LoginReason"));
+    return login.contains("AUTHENTICATED_FAILED")
+        || login.contains("AUTHENTICATION_DENIED")
+        || (!login.contains("OK") && "anonymous".equals(headers.get("X-AUSERNAME")));
   }
 
   private static Optional<JsonNode> parsed(String text) {

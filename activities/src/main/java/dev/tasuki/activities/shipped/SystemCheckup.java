@@ -1,13 +1,13 @@
 package dev.tasuki.activities.shipped;
 
 import dev.tasuki.activities.knowledge.DescribeServiceHandler;
-import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.systems.github.GithubRepository;
 import dev.tasuki.activities.systems.mail.SmtpRelay;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activities.systems.pager.PagerDutyIncidents;
+import dev.tasuki.activities.systems.ticket.Trackers;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
@@ -60,8 +60,8 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
           system.has(PagerDutyIncidents.API_KEY)
               ? List.of(new PagerDutyIncidents(client).newest("tasuki-doctor"))
               : List.of();
-      case JIRA_CLOUD -> eachProject(key -> issueTypes(client, 3, key).id("/issueTypes/0/id"));
-      case JIRA_DATA_CENTER -> eachProject(key -> issueTypes(client, 2, key).id("/values/0/id"));
+      case JIRA_CLOUD, JIRA_DATA_CENTER ->
+          eachProject(key -> new Trackers(apis.systems()).defaultTypeInJira(system, key));
       case GITHUB ->
           eachProject(
               name -> new GithubRepository(client, name).request("GET", "").read().id("/id"));
@@ -87,12 +87,6 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
           List.of(DescribeServiceHandler.describe(client, "tasuki-doctor"));
       case CODEPIPELINE, SES, CONNECT -> List.of();
     };
-  }
-
-  private static SystemAnswer issueTypes(SystemClient client, int version, String project) {
-    return client
-        .request("GET", "/rest/api/{}/issue/createmeta/{}/issuetypes", version, project)
-        .read();
   }
 
   private List<String> eachProject(UnaryOperator<String> read) {

@@ -104,11 +104,11 @@ public final class RunPipeline {
           String project,
       @Describe(value = "For `dispatch` in GitHub: the workflow's file.", example = "deploy.yml")
           @Preset("")
-          @Bounds(pattern = "[-A-Za-z0-9_.]{0,100}")
+          @Bounds(pattern = "[-\\p{L}\\p{M}\\p{N}_.]{0,100}")
           String workflow,
       @Describe(value = "For `dispatch` in GitHub and GitLab: the branch or tag.", example = "main")
           @Preset("")
-          @Bounds(pattern = "[-A-Za-z0-9_./+@]{0,250}")
+          @Bounds(pattern = "[-\\p{L}\\p{M}\\p{N}_./+@#]{0,250}")
           String ref,
       @Describe(
               value = "For `dispatch`: inputs in GitHub, variables in the others.",

@@ -39,7 +39,7 @@ public final class CallPhone {
   public record Input(
       @Describe(value = "A person of tasuki.yml.", example = "hanako")
           @Targets
-          @Bounds(pattern = "[a-z0-9][-a-z0-9.]{0,62}")
+          @Bounds(pattern = "[a-z0-9][-a-z0-9._]{0,62}")
           String person,
       @Describe(
               value = "What is read out.",

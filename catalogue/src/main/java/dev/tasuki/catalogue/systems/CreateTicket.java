@@ -15,6 +15,9 @@ import java.util.List;
  * label, by which a repeated attempt and another run of the same incident find it.
  */
 public final class CreateTicket {
+  /** The type of a ticket whose runbook names none. */
+  public static final String TASK = "task";
+
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.change("ticket.create", Input.class, Output.class)
           .summary("Opens a ticket, or finds the one that was opened under this key.")
@@ -46,9 +49,12 @@ public final class CreateTicket {
           @Preset("")
           @Bounds(max = "20000")
           String body,
-      @Describe(value = "The kind of ticket, as the tracker calls it.", example = "incident")
-          @Preset("task")
-          @Bounds(pattern = "[A-Za-z][-A-Za-z0-9 ]{0,62}")
+      @Describe(
+              value =
+                  "The kind of ticket, as the tracker calls it. `task` is the system's `default-type`, if it has one.",
+              example = "incident")
+          @Preset(TASK)
+          @Bounds(min = "1", max = "63")
           String type,
       @Describe(value = "`sev1` to `sev4`; empty for none.", example = "sev2")
           @Preset("")
@@ -61,7 +67,7 @@ public final class CreateTicket {
                   "Account id in Jira Cloud, user name in Data Center, login in GitHub; empty for nobody.",
               example = "hanako")
           @Preset("")
-          @Bounds(pattern = "[-A-Za-z0-9_.:@]{0,128}")
+          @Bounds(max = "200")
           String assignee,
       @Describe(value = "The day by which it is due; empty for none.", example = "2027-01-15")
           @Preset("")

@@ -45,7 +45,7 @@ public final class UpdateTicket {
                   "Account id in Jira Cloud, user name in Data Center, login in GitHub; empty to leave it.",
               example = "hanako")
           @Preset("")
-          @Bounds(pattern = "[-A-Za-z0-9_.:@]{0,128}")
+          @Bounds(max = "200")
           String assignee,
       @Describe(value = "The day by which it is due; empty to leave it.", example = "2027-01-15")
           @Preset("")

@@ -26,6 +26,7 @@ public final class SystemsReader {
   private static final ValueForm<String> ENTRY = like("[a-z0-9][-a-z0-9]{0,62}", "ops");
   private static final ValueForm<String> CONNECT_ID =
       like("[-0-9a-f]{36}", "846ec553-a005-41c0-8341-0123456789ab");
+  private static final ValueForm<String> TICKET_TYPE = like(".{1,63}", "Incident");
   private static final ValueForm<String> REPOSITORY = like("[-\\w]+/[-\\w.]+", "acme/shop");
 
   private final Binder in;
@@ -82,6 +83,8 @@ public final class SystemsReader {
           http()
               .login()
               .require("url", "token", "projects")
+              .setting("site-url", SystemsReader::address)
+              .setting("default-type", TICKET_TYPE)
               .mapping("projects", like("[A-Z][A-Z0-9_]{0,30}", "OPS"), settings)
               .mapping(
                   "priorities", like("sev[1-4]", "sev1"), like(".{1,60}", "Highest"), settings);
@@ -89,6 +92,7 @@ public final class SystemsReader {
           http("https://api.github.com")
               .secret("token")
               .require("token")
+              .setting("default-type", TICKET_TYPE)
               .mapping("projects", REPOSITORY, settings);
       case GITLAB ->
           http("https://gitlab.com")

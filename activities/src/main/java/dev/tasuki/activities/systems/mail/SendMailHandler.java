@@ -1,9 +1,12 @@
 package dev.tasuki.activities.systems.mail;
 
+import com.google.common.collect.Lists;
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.activities.outbound.AwsSystem;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activities.outbound.SystemClient;
+import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.recipient.Addressees;
 import dev.tasuki.activity.Attempt;
@@ -28,6 +31,9 @@ import java.util.stream.Stream;
 /** Sends one mail to members of tasuki.yml, and to addresses in the domains that it allows. */
 public record SendMailHandler(Systems systems, AwsCalls aws, Addressees people)
     implements PreparingHandler<Input, Output> {
+  /** SES refuses a message with more recipients. */
+  private static final int SES_RECIPIENTS = 50;
+
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     SystemClient client = systems.choose(input.system(), attempt, SystemKind.SMTP, SystemKind.SES);
@@ -55,12 +61,32 @@ public record SendMailHandler(Systems systems, AwsCalls aws, Addressees people)
             .map(Member::name)
             .limit(100)
             .toList();
-    PlainMail mail =
-        PlainMail.of(client.system().required("from"), recipients, input, attempt.call());
+    int most = client.system().kind() == SystemKind.SES ? SES_RECIPIENTS : recipients.size();
+    List<PlainMail> mails =
+        Lists.partition(recipients, most).stream()
+            .map(to -> PlainMail.of(client.system().required("from"), to, input, attempt.call()))
+            .toList();
     return Prepared.change(
         Map.of(SendMail.RECIPIENTS, recipients),
         List.of(Text.of("mail.sends", ShortText.of(String.join(", ", recipients), 1_000))),
-        () -> new Output(client.inTurn(() -> send(client, mail, attempt)), without));
+        () -> new Output(client.inTurn(() -> sendAll(client, mails, attempt)), without));
+  }
+
+  /** Gives the id of the first. */
+  private String sendAll(SystemClient client, List<PlainMail> mails, Attempt attempt) {
+    String id = send(client, mails.getFirst(), attempt);
+    List<String> all = mails.stream().flatMap(mail -> mail.to().stream()).toList();
+    for (PlainMail next : mails.subList(1, mails.size())) {
+      try {
+        SystemFailure.afterChange(() -> send(client, next, attempt));
+      } catch (SystemFailure e) {
+        int sent = all.indexOf(next.to().getFirst());
+        throw new SystemFailure(
+            new TargetFailure.Unanswered(
+                Text.of("mail.partly", sent, all.size(), all.get(sent - 1), e.how().text())));
+      }
+    }
+    return id;
   }
 
   private String send(SystemClient client, PlainMail mail, Attempt attempt) {

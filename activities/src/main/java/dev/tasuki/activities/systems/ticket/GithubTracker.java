@@ -118,7 +118,9 @@ record GithubTracker(GithubRepository repository, String shortName) implements T
                 "body",
                 due + plain(input.body(), call.token()),
                 "labels",
-                Stream.concat(labels.stream(), Stream.of(label(input.type()))).distinct().toList(),
+                Stream.concat(labels.stream(), Stream.of(label(typeName(input.type()))))
+                    .distinct()
+                    .toList(),
                 "assignees",
                 input.assignee().isEmpty() ? List.of() : List.of(input.assignee())));
   }

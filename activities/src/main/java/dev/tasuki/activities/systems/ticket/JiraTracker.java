@@ -10,7 +10,10 @@ import dev.tasuki.catalogue.systems.CreateTicket;
 import dev.tasuki.catalogue.systems.UpdateTicket;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import java.text.Normalizer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +106,7 @@ record JiraTracker(SystemClient client, String project) implements Tracker {
                 "project",
                 Map.of("key", project),
                 "issuetype",
-                Map.of("id", type(input.type())),
+                Map.of("id", typeId(input.type())),
                 "summary",
                 title,
                 "labels",
@@ -118,21 +121,46 @@ record JiraTracker(SystemClient client, String project) implements Tracker {
     return request("POST", "/issue").json(Map.of("fields", fields));
   }
 
-  private String type(String name) {
+  /** Jira answers with the names in its user's language, and not always with the original ones. */
+  String typeId(String written) {
+    String name = typeName(written);
     List<SystemAnswer> types =
         request("GET", "/issue/createmeta/{}/issuetypes", project)
             .query("maxResults", 200)
             .read()
             .list(cloud() ? "/issueTypes" : "/values");
+    return named(types, name)
+        .or(() -> named(types, "タスク").filter(_ -> name.equalsIgnoreCase(CreateTicket.TASK)))
+        .orElseThrow(() -> noSuchType(written, types))
+        .id("/id");
+  }
+
+  private static Optional<SystemAnswer> named(List<SystemAnswer> types, String name) {
     return types.stream()
         .filter(
             type ->
-                name.equalsIgnoreCase(type.text("/name"))
-                    || name.equalsIgnoreCase(type.line("/untranslatedName", 63)))
-        .findFirst()
-        .orElseThrow(
-            () -> notOffered("type", name, types.stream().map(type -> type.line("/name", 63))))
-        .id("/id");
+                same(name, type.text("/name")) || same(name, type.line("/untranslatedName", 63)))
+        .findFirst();
+  }
+
+  /** Whatever their case, and the width of their characters. */
+  private static boolean same(String one, String other) {
+    return Normalizer.normalize(one, Normalizer.Form.NFKC)
+        .equalsIgnoreCase(Normalizer.normalize(other, Normalizer.Form.NFKC));
+  }
+
+  private RunbookException noSuchType(String written, List<SystemAnswer> types) {
+    List<String> names = types.stream().map(type -> type.line("/name", 63)).toList();
+    return written.equals(CreateTicket.TASK)
+        ? new RunbookException(
+            RunbookError.TARGET_INVALID,
+            Text.of(
+                "ticket.default-type",
+                project,
+                typeName(written),
+                client.name(),
+                String.join(", ", names)))
+        : notOffered("type", written, names.stream());
   }
 
   private Map<String, Object> planning(String assignee, String due) {
@@ -233,7 +261,9 @@ record JiraTracker(SystemClient client, String project) implements Tracker {
   }
 
   private String url(String key) {
-    return client.system().required("url") + "/browse/" + key;
+    return client.system().setting("site-url").orElse(client.system().required("url"))
+        + "/browse/"
+        + key;
   }
 
   private SystemRequest issue(String id) {

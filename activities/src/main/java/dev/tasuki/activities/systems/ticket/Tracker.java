@@ -76,6 +76,13 @@ sealed interface Tracker permits JiraTracker, GithubTracker {
   /** The requests that give it the status, assignee and due date which it does not have yet. */
   List<SystemRequest> edits(Ticket ticket, UpdateTicket.Input input);
 
+  /** The type that a runbook means by this name, on this system. */
+  default String typeName(String written) {
+    return written.equals(CreateTicket.TASK)
+        ? client().system().setting("default-type").orElse(written)
+        : written;
+  }
+
   default Map<String, String> facts() {
     return Map.of("system", client().identity(), "project", project());
   }

@@ -3,6 +3,7 @@ package dev.tasuki.activities.systems.ticket;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.systems.github.GithubRepository;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.catalogue.systems.CreateTicket;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.problem.RunbookError;
@@ -20,6 +21,20 @@ public record Trackers(Systems systems) {
   Tracker ofProject(String name, Attempt attempt) {
     return tracker(
         systems.configured().having("", "projects." + name, attempt.call().target(), KINDS), name);
+  }
+
+  /**
+   * For {@code doctor}: the id of the type that a ticket gets in a project of a Jira.
+   *
+   * @throws RunbookException if it has no such type, or the ticket's link would lead nowhere
+   */
+  public String defaultTypeInJira(NamedSystem system, String project) {
+    String id = new JiraTracker(systems.client(system), project).typeId(CreateTicket.TASK);
+    if (system.required("url").contains("/ex/jira/") && !system.has("site-url")) {
+      throw new RunbookException(
+          RunbookError.CONFIGURATION_INVALID, Text.of("ticket.site", system.name()));
+    }
+    return id;
   }
 
   /** By an id such as {@code OPS-12} or {@code acme/shop#12}. */

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activities.aws.QueuedAws;
+import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.dispatch.HandlersOfYaml;
 import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.probe.IssuedCertificate;
 import dev.tasuki.activities.probe.RawServer;
+import dev.tasuki.activities.recipient.Addressees;
 import dev.tasuki.activities.shipped.InstallationHandlers;
 import dev.tasuki.catalogue.systems.SendMail;
 import dev.tasuki.problem.RunbookError;
@@ -18,10 +20,15 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -186,6 +193,43 @@ class SendMailHandlerTest {
                     .fails(RunbookError.TARGET_UNSENT, SendMail.CONTRACT, to("ben")))
             .contains("\"relay\"", "check");
       }
+    }
+  }
+
+  @Test
+  void sesGetsALargeGroupInPartsOfFiftyAndAFailedPartSaysWhoHasTheMail() {
+    List<String> names = IntStream.range(100, 220).mapToObj(number -> "m" + number).toList();
+    String yaml =
+        HandlersOfYaml.ACCOUNT
+            + """
+            systems: { post: { kind: ses, account: tools, region: us-west-2, from: a@shop.test } }
+            people: { members: { %s }, groups: { "@all": %s } }
+            """
+                .formatted(
+                    names.stream()
+                        .map(name -> name + ": { mail: " + name + "@shop.test }")
+                        .collect(Collectors.joining(", ")),
+                    names);
+    String taken = "{'MessageId':'0106-ab'}";
+    try (QueuedAws aws =
+        new QueuedAws()
+            .then(200, taken)
+            .then(200, taken)
+            .then(200, taken)
+            .then(200, taken)
+            .then(400, "{'__type':'MessageRejected'}")) {
+      Systems systems = HandlersOfYaml.of(yaml).systems();
+      Addressees people =
+          new Addressees(
+              HandlersOfYaml.configuration(yaml)::people, Locale.ENGLISH, InstantSource.system());
+      SendMailHandler handler = new SendMailHandler(systems, aws.calls(), people);
+      HandlersOfYaml ses = new HandlersOfYaml(new HandlerList(List.of(handler), Set.of()), systems);
+      ses.act(SendMail.CONTRACT, to("@all"));
+      assertThat(aws.asked())
+          .map(request -> names.stream().filter(name -> request.contains(name + "@")).count())
+          .containsExactly(50L, 50L, 20L);
+      assertThat(ses.fails(RunbookError.OUTCOME_UNKNOWN, SendMail.CONTRACT, to("@all")))
+          .contains("50 of 120 recipients", "m149@shop.test");
     }
   }
 
