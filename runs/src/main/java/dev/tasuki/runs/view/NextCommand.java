@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.RunView.Form;
 import dev.tasuki.runs.view.RunView.Held;
 import dev.tasuki.runs.view.RunView.Question;
@@ -22,9 +23,7 @@ final class NextCommand {
   /** For one person who may decide {@code yours}; for anybody where that is not known. */
   List<String> of(RunView view, Optional<List<String>> yours) {
     if (view.state().ended()) {
-      return view.proposals().isEmpty()
-          ? List.of(messages.text("next.ended"))
-          : view.proposals().stream().map(RunView.Proposal::command).toList();
+      return afterItsEnd(view);
     }
     List<String> commands = new ArrayList<>();
     Stopped.resume(view).ifPresent(command -> commands.add("./" + command));
@@ -50,6 +49,25 @@ final class NextCommand {
               COMMAND + "show " + shortId(view) + " --watch"));
     }
     return commands;
+  }
+
+  private List<String> afterItsEnd(RunView view) {
+    List<String> commands = new ArrayList<>();
+    if (view.mode() != Mode.EXECUTE && view.state() == RunState.DONE) {
+      commands.add(
+          StartCommandLine.of(
+              view.runbook(),
+              view.target(),
+              view.parametersForExecution(),
+              view.reasonForExecution()));
+    }
+    view.proposals().forEach(proposal -> commands.add(start(proposal)));
+    return commands.isEmpty() ? List.of(messages.text("next.ended")) : commands;
+  }
+
+  /** Never cut. One that an earlier release stored may hold control characters. */
+  static String start(RunView.Proposal proposal) {
+    return TerminalText.line(proposal.command(), Integer.MAX_VALUE);
   }
 
   static String approve(RunView view, Question question) {

@@ -62,9 +62,7 @@ final class RunExtrasText {
     section(lines, "outputs", outputs);
     TextColumns proposals = new TextColumns();
     view.proposals()
-        .forEach(
-            one ->
-                proposals.row(Cell.of(one.runbook()), Cell.of(TerminalText.line(one.command()))));
+        .forEach(one -> proposals.row(Cell.of(one.runbook()), Cell.of(NextCommand.start(one))));
     section(lines, "proposals", proposals);
     return lines;
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView.Change;
 import dev.tasuki.runs.view.RunView.Held;
@@ -22,6 +23,7 @@ import java.util.Optional;
  */
 public final class RunText {
   private static final String INDENT = "  ";
+  private static final int LONGEST_PARAMETER = 260;
   private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
   private static final DateTimeFormatter DAY_AND_CLOCK =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
@@ -123,9 +125,26 @@ public final class RunText {
             view.mode().word(),
             TerminalText.line(view.requester().name()),
             times));
+    parameters(view).ifPresent(lines::add);
     view.bundle()
         .ifPresent(bundle -> lines.add(messages.text("bundle", TerminalText.line(bundle))));
     return lines;
+  }
+
+  /** An execution names its objects in its approval requests and changes. */
+  private Optional<String> parameters(RunView view) {
+    List<String> given = new ArrayList<>();
+    view.parameters()
+        .forEach(
+            (name, value) -> {
+              String typed = StartCommandLine.typed(value);
+              if (!typed.isEmpty()) {
+                given.add(name + "=" + TerminalText.line(typed, LONGEST_PARAMETER));
+              }
+            });
+    return view.mode() == Mode.EXECUTE || given.isEmpty()
+        ? Optional.empty()
+        : Optional.of(messages.text("parameters", String.join(" ", given)));
   }
 
   private List<String> summary(RunView view, Optional<List<String>> yours) {

@@ -26,6 +26,11 @@ public final class TerminalText {
     return clean.toString().strip();
   }
 
+  /** Whether {@link #line} leaves a character as it is. */
+  static boolean isShownAsItIs(int point) {
+    return point == ' ' || (!isBlank(point) && shown(point) == point);
+  }
+
   private static boolean isBlank(int point) {
     return point == '\n' || point == '\r' || point == '\t' || Character.isSpaceChar(point);
   }

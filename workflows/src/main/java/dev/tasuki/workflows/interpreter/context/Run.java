@@ -15,6 +15,7 @@ import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StartCommandLine;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.message.Text;
@@ -374,15 +375,8 @@ public final class Run extends Outbox {
   /** Another runbook is shown to users, with the exact command that starts it. */
   public void propose(Node node, String runbookId, SortedMap<String, Object> with) {
     SortedMap<String, Object> parameters = start.body().forExecution(scope.render(node, with));
-    StringBuilder command = new StringBuilder("./tasuki start " + runbookId);
-    Target target = target(node);
-    if (!target.kind().equals("none")) {
-      command.append(" --target ").append(target.name());
-    }
-    parameters.forEach(
-        (name, value) ->
-            command.append(" -p ").append(ValueText.shell(name + "=" + ValueText.of(value))));
-    memory.proposals.add(new RunView.Proposal(runbookId, parameters, command + " --mode execute"));
+    String command = StartCommandLine.of(runbookId, target(node), parameters, "");
+    memory.proposals.add(new RunView.Proposal(runbookId, parameters, command));
   }
 
   public void note(Text note) {

@@ -1,6 +1,6 @@
 package dev.tasuki.workflows.interpreter.context;
 
-import dev.tasuki.values.json.Json;
+import dev.tasuki.runs.view.StartCommandLine;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
@@ -19,18 +19,7 @@ public final class ValueText {
 
   /** A JSON value as it is typed on a command line. */
   public static String of(Object json) {
-    return switch (json) {
-      case String text -> text;
-      case List<?> list -> String.join(",", list.stream().map(ValueText::of).toList());
-      default -> Json.write(json);
-    };
-  }
-
-  /** One argument of a shell, whatever stands in it. */
-  static String shell(String argument) {
-    return argument.matches("[A-Za-z0-9_@%+=:,./-]+")
-        ? argument
-        : "'" + argument.replace("'", "'\\''") + "'";
+    return StartCommandLine.typed(json);
   }
 
   /** Such as {@code 2 members of @sre and @dba or @csirt}. */

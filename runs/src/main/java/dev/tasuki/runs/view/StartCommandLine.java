@@ -1,0 +1,72 @@
+package dev.tasuki.runs.view;
+
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.values.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The command that executes a runbook, on one line that can be pasted into a shell. */
+public final class StartCommandLine {
+  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
+  private static final HexFormat BYTES = HexFormat.of().withPrefix("\\x");
+
+  private StartCommandLine() {}
+
+  /**
+   * The command.
+   *
+   * @param parameters as JSON values
+   * @param reason empty for none
+   */
+  public static String of(
+      String runbook, Target target, SortedMap<String, Object> parameters, String reason) {
+    StringBuilder command = new StringBuilder("./tasuki start ").append(quoted(runbook));
+    if (!target.kind().equals("none")) {
+      command.append(" --target ").append(quoted(target.name()));
+    }
+    parameters.forEach(
+        (name, value) -> command.append(" -p ").append(quoted(name + "=" + typed(value))));
+    if (!reason.isBlank()) {
+      // One word, since an argument that begins with "@" or "-" is a file or an option.
+      command.append(" --reason=").append(quoted(reason));
+    }
+    return command.append(" --mode ").append(Mode.EXECUTE.word()).toString();
+  }
+
+  /** A JSON value as it is typed on a command line. */
+  public static String typed(Object json) {
+    return switch (json) {
+      case String text -> text;
+      case List<?> list ->
+          list.stream().map(StartCommandLine::typed).collect(Collectors.joining(","));
+      default -> Json.write(json);
+    };
+  }
+
+  /** What a terminal would not show as it is needs {@code $'…'}, which bash and zsh read. */
+  private static String quoted(String word) {
+    if (PLAIN.matcher(word).matches()) {
+      return word;
+    }
+    return word.codePoints().allMatch(TerminalText::isShownAsItIs)
+        ? "'" + word.replace("'", "'\\''") + "'"
+        : word.codePoints()
+            .mapToObj(StartCommandLine::escaped)
+            .collect(Collectors.joining("", "$'", "'"));
+  }
+
+  private static String escaped(int point) {
+    String character = Character.toString(point);
+    if (point == '\n') {
+      return "\\n";
+    }
+    return TerminalText.isShownAsItIs(point) && "'\\!".indexOf(point) < 0
+        ? character
+        : BYTES.formatHex(character.getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,105 @@
+package dev.tasuki.runs.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.runs.signed.Triage;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FinishedDiagnosisTest {
+  private static final Map<String, Object> PARAMETERS =
+      Map.of("namespace", "shop", "pods", List.of("a", "b"), "pager", "", "most", 3);
+  private static final String COMMAND =
+      "./tasuki start node-replace --target prod-a -p most=3 -p namespace=shop -p pager="
+          + " -p pods=a,b --mode execute\n";
+
+  @Test
+  void itShowsItsParametersAndTheCommandThatExecutesItInBothLanguages() {
+    RunView view = diagnosis(RunState.DONE, Map.of());
+    assertThat(text(view, Locale.ENGLISH))
+        .contains("\nparameters: most=3 namespace=shop pods=a,b\n", "Your next  " + COMMAND);
+    assertThat(text(view, Locale.JAPANESE))
+        .contains("\nパラメーター: most=3 namespace=shop pods=a,b\n", COMMAND);
+  }
+
+  @Test
+  void oneThatFoundNothingToDoOrHasExecutedOffersNoCommand() {
+    assertThat(text(diagnosis(RunState.NO_ACTION, Map.of()), Locale.ENGLISH))
+        .contains("namespace=shop", "nothing; the run is over");
+    assertThat(text(diagnosis(RunState.DONE, Map.of("mode", "execute")), Locale.ENGLISH))
+        .contains("nothing; the run is over");
+  }
+
+  @Test
+  void whatATriageShortenedIsLeftToItsDefault() {
+    RunView view =
+        diagnosis(
+            RunState.DONE,
+            Map.of(
+                "parameters",
+                Map.of("node", "n1", "patience", "PT5S"),
+                "triage",
+                new Triage("triage", List.of("PT5S"))));
+    assertThat(text(view, Locale.ENGLISH)).contains("prod-a -p node=n1 --mode execute");
+  }
+
+  @Test
+  void aProposalIsShownWholeAndCannotControlTheTerminal() {
+    String stored =
+        "./tasuki start other -p 'text=\u001b[2J" + "x".repeat(600) + "' --mode execute";
+    RunView view =
+        diagnosis(
+            RunState.HANDED_OVER,
+            Map.of("proposals", List.of(new RunView.Proposal("other", new TreeMap<>(), stored))));
+    assertThat(text(view, Locale.ENGLISH))
+        .contains("Your next  ./tasuki start other", "x' --mode execute")
+        .doesNotContain("\u001b", "x…", "start node-replace");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "it's $(false) `a` \"b\" !c; *",
+        "a\n\tb\\n 'c'\u001b[2Jf",
+        "全角　空白",
+        "@file",
+        "-h"
+      })
+  void aShellReadsTheValuesThatTheDiagnosisHad(String value) throws IOException {
+    RunView view =
+        diagnosis(RunState.DONE, Map.of("parameters", Map.of("text", value), "reason", value));
+    String shown =
+        text(view, Locale.ENGLISH).lines().filter(it -> it.startsWith("Your next")).findAny().get();
+    Process shell = new ProcessBuilder("bash").start();
+    try (OutputStream typed = shell.getOutputStream()) {
+      typed.write(
+          shown.replace("Your next  ./tasuki", "printf '%s\\0'").getBytes(StandardCharsets.UTF_8));
+    }
+    assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+        .contains("\0-p\0text=" + value + "\0--reason=" + value + "\0--mode\0");
+  }
+
+  private static RunView diagnosis(RunState state, Map<String, Object> fields) {
+    SortedMap<String, Object> json = Json.tree(SampleRuns.view("", state));
+    json.put("mode", "diagnose");
+    json.put("parameters", PARAMETERS);
+    json.putAll(fields);
+    return Json.convert(json, RunView.class);
+  }
+
+  private static String text(RunView view, Locale language) {
+    return new RunText(new RunText.Style(language, false, ZoneOffset.UTC))
+        .render(view, SampleRuns.NOW);
+  }
+}
