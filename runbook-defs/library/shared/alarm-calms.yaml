@@ -5,12 +5,15 @@ parameters:
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: ok
-    title: The alarm ${params.alarm} is OK again
+    title: The alarm ${params.alarm} no longer fires
     when: params.alarm != ""
     action: aws.call
     with: { service: cloudwatch, operation: DescribeAlarms, region: "${params.region}",
             params: { alarmNames: ["${params.alarm}"] } }
-    keep: { firing: 'result.metricAlarms.all(a, a.stateValue == "ALARM")' }    # one that is not listed may fire in another region
+    keep:    # one that is not listed may fire in another region
+      firing: result.metricAlarms.all(a, a.stateValue == "ALARM")
+      states: result.metricAlarms.map(a, a.stateValue)
     until: "!result.firing"
+    status: the alarm is ${listed(result.states, "not found in this region")}
     every: 1m
     within: 30m

@@ -6,3 +6,5 @@ parameters.host: エンドポイント
 parameters.port: ポート
 parameters.schema: プローブ用テーブルのあるデータベース
 parameters.login: ユーザーとパスワード
+postgres.status: '${result.ok ? "書き込みに成功しました" : "書き込みに失敗しています: " + result.error}'
+mysql.status: '${result.ok ? "書き込みに成功しました" : "書き込みに失敗しています: " + result.error}'

@@ -14,6 +14,7 @@ steps:
     with: { engine: postgres, host: "${params.host}", port: "${params.port}", database: "${params.schema}",
             credentials: "${params.login}", write: true }
     until: result.ok
+    status: '${result.ok ? "a write succeeds" : "a write fails: " + result.error}'
     within: 10m
   - id: mysql
     when: params.engine.matches("mysql|mariadb")
@@ -21,4 +22,5 @@ steps:
     with: { engine: mysql, host: "${params.host}", port: "${params.port}", database: "${params.schema}",
             credentials: "${params.login}", write: true }
     until: result.ok
+    status: '${result.ok ? "a write succeeds" : "a write fails: " + result.error}'
     within: 10m

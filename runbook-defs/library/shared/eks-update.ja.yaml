@@ -8,3 +8,4 @@ parameters.within: 待機する時間
 update.give-up: >-
   更新は ${result.update.status} になりました。
   ${result.update.errors.map(e, e.errorMessage).join(" ")}
+update.status: '更新の状態: ${result.update.status}'

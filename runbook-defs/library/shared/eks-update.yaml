@@ -18,6 +18,7 @@ steps:
         nodegroupName: ${params.nodegroup}
         addonName: ${params.addon}
     until: result.update.status == "Successful"
+    status: the update is ${result.update.status}
     give-up:
       when: result.update.status in ["Failed", "Cancelled"]
       message: The update is ${result.update.status}. ${result.update.errors.map(e, e.errorMessage).join(" ")}

@@ -14,5 +14,8 @@ steps:
       full: >-
         result.autoScalingGroups.exists(g, g.maxSize >= params.most && g.desiredCapacity <= sum(g.instances
         .filter(i, i.lifecycleState == "InService").map(i, i.weightedCapacity == "" ? 1 : int(i.weightedCapacity))))
+      serving: size(flatten(result.autoScalingGroups.map(g, g.instances.filter(i, i.lifecycleState == "InService"))))
+      desired: sum([0] + result.autoScalingGroups.map(g, g.desiredCapacity))
     until: result.full
+    status: ${result.serving} instances are in service, for a desired capacity of ${result.desired}
     within: 30m

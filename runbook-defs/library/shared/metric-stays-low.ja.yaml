@@ -6,3 +6,4 @@ parameters.below: しきい値
 parameters.steady: しきい値未満を保つべき時間
 low.title: メトリクスが ${params.below} 未満を保つことを確認
 measured.message: Prometheus が応答しなくなりました。
+low.status: '${result.found ? "現在の値: " + string(result.value) : "Prometheus に値がありません"}'

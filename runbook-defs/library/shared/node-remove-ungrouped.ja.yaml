@@ -17,3 +17,5 @@ machine.checklist.0: マシンを停止または交換した。
 machine.checklist.1: 古い Node オブジェクトを削除した。
 gone.title: 古いノードがなくなるまで確認
 placed.title: ノード待ちの新しい Pod がなくなるまで確認
+gone.status: '${result.items.exists(n, n.uid == params.uid) ? "古いノードがまだクラスターにあります" : "古いノードはなくなりました"}'
+placed.status: 'ノードを待っている新しい Pod: ${result.waiting} 個'

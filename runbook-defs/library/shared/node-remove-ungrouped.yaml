@@ -51,6 +51,7 @@ steps:
     action: kubernetes.list
     with: { kind: Node, fields: "metadata.name=${params.node}" }
     until: result.items.all(n, n.uid != params.uid)
+    status: '${result.items.exists(n, n.uid == params.uid) ? "the old node is still in the cluster" : "the old node is gone"}'
     every: 10s
     within: 30m
   - id: placed                            # no new node comes if the others have room
@@ -59,5 +60,6 @@ steps:
     with: { kind: Pod, fields: "status.phase=Pending,spec.nodeName=" }
     keep: { waiting: "size(result.items.filter(p, p.created >= run.started))" }
     until: result.waiting == 0
+    status: 'new pods that wait for a node: ${result.waiting}'
     every: 10s
     within: 20m

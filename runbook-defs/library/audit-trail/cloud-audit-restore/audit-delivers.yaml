@@ -13,6 +13,9 @@ steps:
     with: { service: config, operation: DescribeConfigurationRecorderStatus, region: "${params.region}",
             params: { configurationRecorderNames: ["${params.recorder}"] } }
     until: result.configurationRecordersStatus.exists(r, r.recording && r.lastStatus.upperAscii() == "SUCCESS")
+    status: >-
+      last status of the recorder: ${listed(result.configurationRecordersStatus.map(r, (r.lastStatus + " " + r.lastErrorMessage).trim()),
+      "none")}
     within: 20m
   - id: logFile
     when: params.trail != ""
@@ -20,6 +23,9 @@ steps:
     with: { service: cloudtrail, operation: GetTrailStatus, region: "${params.region}",
             params: { name: "${params.trail}" } }
     until: result.isLogging && result.latestDeliveryTime > params.since && result.latestDeliveryError == ""
+    status: >-
+      the trail is ${result.isLogging ? "logging" : "stopped"}, and has ${result.latestDeliveryTime > params.since ? "a" : "no"} new log
+      file; delivery error: ${listed(result.latestDeliveryError, "none")}
     within: 20m
   - id: digestFile
     when: params.trail != "" && params.digest
@@ -27,6 +33,7 @@ steps:
     with: { service: cloudtrail, operation: GetTrailStatus, region: "${params.region}",
             params: { name: "${params.trail}" } }
     until: result.latestDigestDeliveryTime > params.since
+    status: '${result.latestDigestDeliveryTime > params.since ? "a new digest was delivered" : "no new digest yet; one comes each hour"}'
     give-up: { when: "!result.isLogging", message: The trail was stopped again. First contain the identity that stops it. }
     every: 2m
     within: 75m

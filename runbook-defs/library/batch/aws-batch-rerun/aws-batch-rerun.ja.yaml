@@ -15,3 +15,4 @@ submit.gate: '${steps.old.jobs[0]} をもう一度投入しますか？最初か
 terminate.title: 新しいジョブを終了
 ended.title: 新しいジョブの終了を確認
 succeeded.message: '再び失敗しました: ${steps.ended.why}'
+ended.status: 'ジョブの状態: ${listed(result.status, "-")}。理由: ${listed(result.why, "なし")}'

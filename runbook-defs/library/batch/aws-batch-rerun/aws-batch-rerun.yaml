@@ -84,6 +84,7 @@ verify:
     with: { service: batch, operation: DescribeJobs, region: "${params.region}", params: { jobs: ["${steps.submit.jobId}"] } }
     keep: { status: 'result.jobs[?0].status.orValue("")', why: 'result.jobs[?0].statusReason.orValue("")' }
     until: result.status in ["SUCCEEDED", "FAILED"]
+    status: 'the job is ${listed(result.status, "-")}; reason: ${listed(result.why, "none")}'
     every: '${params.within < duration("10m") ? duration("5s") : duration("1m")}'
     within: ${params.within}
   - { id: succeeded, assert: steps.ended.status == "SUCCEEDED", message: "It failed again: ${steps.ended.why}", on-failure: hold }

@@ -37,3 +37,4 @@ rollBack.gate: >-
 succeeds.title: エラー率が平常に戻るか、スロットリングがなくなるまで確認
 finish-3.message: ${params.name} は復旧しました。変更をコードに反映し、DLQ を確認してください。
 rollForward.title: エイリアスの向き先を元に戻す
+succeeds.status: '${result.points.exists(p, p.at > vars.changed) ? string(double(int(result.value * 1000.0)) / 10.0) + (vars.fails ? " % の呼び出しが失敗" : " % の呼び出しがスロットリング") : "変更後のデータは CloudWatch にまだありません"}'

@@ -129,6 +129,9 @@ verify:
             region: "${params.region}" }
     until: >-                             # the value is a share of the calls; no share of throttles is normal
       result.points.exists(p, p.at > vars.changed) && result.value * 100.0 <= (vars.fails ? params.normal : 0.0)
+    status: >-
+      ${result.points.exists(p, p.at > vars.changed) ? string(double(int(result.value * 1000.0)) / 10.0) + (vars.fails ? " % of calls fail"
+      : " % of calls are throttled") : "CloudWatch has no data since the change"}
     every: ${min([params.steady, duration("1m")])}
     stable: ${params.steady}
     within: 25m

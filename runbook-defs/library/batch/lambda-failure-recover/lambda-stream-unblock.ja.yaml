@@ -22,3 +22,4 @@ catchesUp.title: ストリームの遅れが縮まるまで確認
 moving.message: >-
   ${params.name} の遅れは縮まっています。失敗するレコードの読み飛ばしは続きます。
   ${vars.mapping.destination} に通知されたレコードを、ストリームから失効する前に処理してください。その後、再試行の設定を戻すか、コードに反映してください。
+catchesUp.status: '${result.points.exists(p, p.at > vars.changed) ? "遅延 " + string(int(result.value) / 1000) + " 秒" : "変更後のデータは CloudWatch にまだありません"}'

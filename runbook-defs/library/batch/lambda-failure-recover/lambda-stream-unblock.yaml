@@ -59,6 +59,9 @@ steps:
     with: { namespace: AWS/Lambda, metric: IteratorAge, statistic: Maximum, dimensions: { FunctionName: "${params.name}" },
             region: "${params.region}" }
     until: result.points.exists(p, p.at > vars.changed) && result.value < max([steps.behind.millis, 60000.0])
+    status: >-
+      ${result.points.exists(p, p.at > vars.changed) ? "it is " + string(int(result.value) / 1000) + " s behind" : "CloudWatch has no data
+      since the change"}
     every: 1m
     within: 25m
   - id: moving

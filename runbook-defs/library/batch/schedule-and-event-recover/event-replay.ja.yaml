@@ -15,3 +15,4 @@ send.gate: >-
 send.undo: 配信済みのイベントは取り消せません。
 sent.title: 再送の完了を確認
 assert-1.message: 再送は ${steps.sent.status} になりました（${steps.sent.reason}）。届いたイベントを確認してください。
+sent.status: 'リプレイの状態: ${result.status}'

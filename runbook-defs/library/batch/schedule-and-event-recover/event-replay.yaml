@@ -38,6 +38,7 @@ steps:
             params: { replayName: "${vars.replay}" } }
     keep: { status: result.state, reason: result.stateReason }
     until: result.status in ["COMPLETED", "FAILED", "CANCELLED"]
+    status: the replay is ${result.status}
     every: 1m
     within: 6h
   - assert: steps.sent.status == "COMPLETED"

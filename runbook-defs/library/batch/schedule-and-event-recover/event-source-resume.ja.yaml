@@ -11,3 +11,6 @@ redrive.title: 実行を redrive
 redrive.undo: 実行済みのステップは取り消せません。
 ended.title: 実行の終了を確認
 assert-1.message: 実行は再び ${steps.ended.status} になりました（${steps.ended.error}）。先に原因を解消してください。
+enabled.status: 'ルールの状態: ${result.status}'
+started.status: 'パイプの状態: ${result.status}'
+ended.status: '${result.fresh ? "実行の状態: " + result.status : "再実行はまだ始まっていません"}'

@@ -19,6 +19,7 @@ steps:
                 params: { name: "${params.name}", eventBusName: "${params.bus}" } }
         keep: { status: result.state }
         until: result.status == "ENABLED"
+        status: the rule is ${result.status}
         within: 2m
   - when: params.kind == "pipe"
     steps:
@@ -39,6 +40,7 @@ steps:
                 params: { name: "${params.name}" } }
         keep: { status: result.currentState }
         until: result.status == "RUNNING"
+        status: the pipe is ${result.status}
         within: 10m
   - when: params.kind == "execution"
     steps:
@@ -55,6 +57,7 @@ steps:
                 params: { executionArn: "${params.name}" } }
         keep: { status: result.status, error: result.error, fresh: result.redriveDate >= run.started }
         until: result.fresh && result.status != "RUNNING"
+        status: '${result.fresh ? "the execution is " + result.status : "the redrive has not begun"}'
         every: 1m
         within: 6h
       - assert: steps.ended.status == "SUCCEEDED"

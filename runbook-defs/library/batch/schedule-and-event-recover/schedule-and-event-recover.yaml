@@ -90,5 +90,5 @@ steps:
   - finish:
       outcome: done
       message: >-
-        ${params.name} ${params.kind == "execution" ? "has succeeded" : "runs"}. Check what was missed: a rule gets earlier
-        events only with replayFrom, and missed schedule times are never repeated.
+        ${params.name} ${params.kind == "execution" ? "has succeeded" : "runs; whether its targets get events was NOT checked"}. Check what
+        was missed: a rule gets earlier events only with replayFrom, and missed schedule times are never repeated.

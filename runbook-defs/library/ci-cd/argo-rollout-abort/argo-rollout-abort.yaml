@@ -92,8 +92,12 @@ verify:
     title: The stable version has all its pods
     action: kubernetes.list
     with: { kind: ReplicaSet, namespace: "${params.namespace}", selector: "rollouts-pod-template-hash=${steps.rollout.stable}" }
-    keep: { sets: 'result.items.filter(s, s.owner == "Rollout/" + params.rollout && s.readyReplicas >= max([1, s.replicas])).map(s, s.name)' }
+    keep:
+      sets: result.items.filter(s, s.owner == "Rollout/" + params.rollout && s.readyReplicas >= max([1, s.replicas])).map(s, s.name)
+      ready: sum([0] + result.items.filter(s, s.owner == "Rollout/" + params.rollout).map(s, s.readyReplicas))
+      wanted: sum([0] + result.items.filter(s, s.owner == "Rollout/" + params.rollout).map(s, s.replicas))
     until: size(result.sets) == 1
+    status: the stable version has ${result.ready} of ${result.wanted} pods Ready
     every: '${params.steady < duration("1m") ? duration("5s") : duration("20s")}'
     stable: ${params.steady}
     within: ${params.steady + duration("15m")}
@@ -103,6 +107,7 @@ verify:
     with: { apiVersion: argoproj.io/v1alpha1, kind: Rollout, namespace: "${params.namespace}", name: "${params.rollout}" }
     keep: { aborted: 'result.?status.?abortedAt.hasValue() && result.?status.?abort.orValue(false) == true' }
     until: result.aborted
+    status: '${result.aborted ? "the update is aborted" : "Argo Rollouts has not recorded the abort"}'
     every: 5s
     within: 5m
   - id: back

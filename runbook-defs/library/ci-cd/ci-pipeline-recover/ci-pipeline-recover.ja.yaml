@@ -38,3 +38,5 @@ execution.title: パイプラインの終了を確認
 workflow.title: ワークフローの終了を確認
 finish-3.message: ${params.pipeline} は今回も成功しませんでした。これ以上再実行せず、ログを確認してください。
 finish-4.message: ${params.pipeline} は成功しました。不安定だった箇所を記録して修正してください。
+execution.status: '実行の状態: ${result.status}'
+workflow.status: '実行の状態: ${result.status}'

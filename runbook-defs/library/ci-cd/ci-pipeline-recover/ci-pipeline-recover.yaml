@@ -81,6 +81,7 @@ verify:                                   # at first both still show the old fai
             params: { pipelineName: "${params.pipeline}", pipelineExecutionId: "${steps.last.execution}" } }
     keep: { status: result.pipelineExecution.status }
     until: '!(result.status in ["InProgress", "Stopping"])'
+    status: the execution is ${result.status}
     stable: 20s
     within: 2h
   - id: workflow
@@ -89,6 +90,7 @@ verify:                                   # at first both still show the old fai
     action: github.workflow
     with: { op: get, project: "${params.pipeline}", id: "${params.githubRun}" }
     until: result.finished
+    status: the run is ${result.status}
     stable: 20s
     within: 2h
   - when: steps.execution.status.orValue("") != "Succeeded" && !steps.workflow.succeeded.orValue(false)

@@ -26,3 +26,4 @@ back.undo: 進める場合は新しくリリースします。
 deployed.title: ロールバックの成功を確認
 deployed.give-up: ロールバックは成功しませんでした。失敗したアクションを確認し、CodePipeline でステージを再試行してください。
 rolledBack.message: ${params.stage} は ${vars.to.id} に戻りました。アプリケーションを確認し、次のコミットの前に変更を revert してください。
+deployed.status: 'ロールバックの状態: ${listed(result.status, "まだ表示されていません")}'

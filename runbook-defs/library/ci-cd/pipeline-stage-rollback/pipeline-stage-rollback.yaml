@@ -93,6 +93,7 @@ verify:
         result.stageStates.filter(s, s.stageName == params.stage && s.latestExecution.type == "ROLLBACK"
         && s.latestExecution.pipelineExecutionId != steps.stage.execution).map(s, s.latestExecution.status).join("")
     until: result.status == "Succeeded"
+    status: the rollback is ${listed(result.status, "not listed yet")}
     give-up:
       when: result.status in ["Failed", "Stopped", "Cancelled"]
       message: The rollback did not succeed. Check the failed action, and retry the stage in CodePipeline.

@@ -110,6 +110,7 @@ verify:
     with: { apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, name: "${steps.it.request}" }
     keep: { signed: result.?status.?certificate.hasValue() }
     until: result.signed
+    status: '${result.signed ? "the request is signed" : "the signer has issued no certificate yet"}'
     every: 5s
     within: 5m
   - id: served
@@ -118,4 +119,13 @@ verify:
     action: tls.inspect
     with: { host: "${params.host.value()}" }
     until: result.notAfter >= timestamp(steps.renew.notAfter.value())
+    status: >-
+      ${result.serial == "" ? "the host shows no certificate: " + result.error : "the host shows a certificate that expires at " +
+      string(result.notAfter)}
     within: 10m
+  - id: verified
+    finish:
+      outcome: done
+      message: >-
+        ${params.certificate} has a new certificate. ${state.served == "done" ? "The host shows it." : "Whether clients are served it was
+        NOT checked: restart what does not reload it."}

@@ -46,3 +46,5 @@ findingAccess.message: >-
   実行時に${size(steps.api.lockedOut) > 0 ? "追加するネットワーク: " + steps.api.lockedOut.join(", ") : "追加するネットワークはありません"}${
   params.rescueRole.optMap(role, "。一時的に権限を付与するロール: " + role).orValue("")}。
   意図的な遮断でないか確認してください。直近の変更: ${steps.changes.inWords.ja}。
+ready.status: '${result.reachable ? "API の失敗しているチェック: " + listed(result.failed, "なし") : "API が応答しません"}'
+verified.message: API は ${params.steady} の間 Tasuki に応答しました。ほかのネットワークやユーザーからのアクセスはテストしていません。

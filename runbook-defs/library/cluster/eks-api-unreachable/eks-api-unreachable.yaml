@@ -130,4 +130,14 @@ act:
             multi-cluster-traffic-failover.
 
 verify:
-  - { id: ready, action: kubernetes.health, until: result.ok, every: 10s, stable: "${params.steady}", within: 30m }
+  - id: ready
+    action: kubernetes.health
+    until: result.ok
+    status: '${result.reachable ? "failing checks of the API: " + listed(result.failed, "none") : "the API does not answer"}'
+    every: 10s
+    stable: ${params.steady}
+    within: 30m
+  - id: verified
+    finish:
+      outcome: done
+      message: The API has answered Tasuki for ${params.steady}. Access from other networks and by other users was NOT tested.

@@ -19,4 +19,5 @@ steps:
     action: aws.call
     with: { service: kms, operation: DescribeKey, params: { keyId: "${params.key}" } }
     until: result.keyMetadata.keyState == "Enabled"
+    status: the key is ${result.keyMetadata.keyState}
     within: 5m

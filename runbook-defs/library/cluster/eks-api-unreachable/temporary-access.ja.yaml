@@ -14,3 +14,4 @@ grant.title: ロールにクラスターの管理者権限を付与
 grant.undo: エントリと一緒に削除されます。
 work.text: ${params.role} は ${params.period} の間 ${target.name} の管理者です。作業が終わったら回答してください。その時点で権限を削除します。
 revoke.title: ロールのアクセスエントリを削除
+granted.status: 'ロールのアクセスポリシー: ${size(result.associatedAccessPolicies)} 個'

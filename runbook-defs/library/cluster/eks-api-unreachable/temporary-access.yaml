@@ -43,6 +43,7 @@ steps:
         with: { service: eks, operation: ListAssociatedAccessPolicies,
                 params: { clusterName: "${target.eks}", principalArn: "${params.role}" } }
         until: size(result.associatedAccessPolicies) > 0
+        status: 'access policies of the role: ${size(result.associatedAccessPolicies)}'
         within: 2m
         on-timeout: undo
       - id: work

@@ -15,3 +15,4 @@ shift.gate: >-
   残りの AZ で全量を処理する必要があり、その AZ だけで動くものには到達できなくなります。Tasuki はどちらも確認していません。
 cancel.title: AZ にトラフィックを戻す
 applied.title: シフトの適用を確認
+applied.status: 'シフトの状態: ${listed(result.zonalShifts.filter(s, s.zonalShiftId == steps.shift.zonalShiftId).map(s, s.appliedStatus), "まだ表示されていません")}'

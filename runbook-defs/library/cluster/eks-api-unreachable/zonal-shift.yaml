@@ -52,5 +52,8 @@ steps:
     action: aws.call
     with: { service: arc-zonal-shift, operation: GetManagedResource, params: { resourceIdentifier: "${params.resource}" } }
     until: result.zonalShifts.exists(s, s.zonalShiftId == steps.shift.zonalShiftId && s.appliedStatus == "APPLIED")
+    status: >-
+      the shift is ${listed(result.zonalShifts.filter(s, s.zonalShiftId == steps.shift.zonalShiftId).map(s, s.appliedStatus), "not listed
+      yet")}
     every: 5s
     within: 5m

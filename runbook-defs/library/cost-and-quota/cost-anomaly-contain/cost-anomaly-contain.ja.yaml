@@ -41,8 +41,6 @@ contain.gate: >-
   ${vars.names}
 tag.title: インスタンスにこの実行のタグを付与
 stop.title: インスタンスを停止
-finish-3.message: ${vars.today} より後も異常が続いています。${vars.causes} を確認してください。
-finish-4.message: >-
-  ${vars.today} より後の異常は報告されていません。停止したインスタンス: ${listed(vars.names, "なし")}。
-  ボリュームの課金は続きます。インスタンス（タグ tasuki:stopped-by）が不要なら、スナップショットを取得してから終了してください。
+finish-3.message: コストの封じ込めは未完了です。${vars.today} より後も異常が続いています。${vars.causes} を確認してください。
+finish-4.message: '${vars.today} より後の異常は報告されていません（Cost Explorer の反映は最大 1 日遅れます）。停止したインスタンス: ${listed(vars.names, "なし")}。 ボリュームの課金は続きます。インスタンス（タグ tasuki:stopped-by）が不要なら、スナップショットを取得してから終了してください。'
 untag.title: この実行のタグを削除

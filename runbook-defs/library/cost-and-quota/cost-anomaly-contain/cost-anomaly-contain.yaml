@@ -124,9 +124,11 @@ verify:
     run: cost-anomaly
     with: { anomaly: "${vars.anomaly.anomalyId}", payer: "${params.payer.orValue(target.name)}" }
   - when: steps.later.found.exists(a, a.anomalyEndDate == "" || a.anomalyEndDate.substring(0, 10) > vars.today)
-    finish: { outcome: handed-over, message: "The anomaly went on after ${vars.today}. Check ${vars.causes}." }
+    finish:
+      outcome: handed-over
+      message: The cost is NOT contained. The anomaly went on after ${vars.today}. Check ${vars.causes}.
   - finish:
       outcome: done
       message: >-
-        No anomaly is reported after ${vars.today}. Stopped: ${listed(vars.names, "no instance")}.
-        Their volumes still cost. If nobody misses the instances (tag tasuki:stopped-by), take snapshots and terminate them.
+        No anomaly is reported after ${vars.today}; Cost Explorer lags by up to a day. Stopped: ${listed(vars.names, "no instance")}. Their
+        volumes still cost. If nobody misses the instances (tag tasuki:stopped-by), take snapshots and terminate them.

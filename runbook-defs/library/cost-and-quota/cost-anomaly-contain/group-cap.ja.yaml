@@ -9,3 +9,4 @@ lower.gate: >-
   ${params.group} の最大数を ${steps.sizes.most} から現在の ${steps.sizes.desired} に下げますか？
   この確認の後に増えた分は終了されます。
 raise.title: グループの最大台数を元に戻す
+capped.status: 'グループの最大サイズ: ${listed(result.most.map(n, string(n)), "なし")}'

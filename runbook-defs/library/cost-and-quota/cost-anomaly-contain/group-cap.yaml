@@ -36,4 +36,5 @@ steps:
             params: { autoScalingGroupNames: ["${params.group}"] } }
     keep: { most: "result.autoScalingGroups.map(g, g.maxSize)" }
     until: result.most == [steps.sizes.desired]
+    status: 'maximum size of the group: ${listed(result.most.map(n, string(n)), "none")}'
     within: 2m

@@ -26,3 +26,4 @@ lift.title: クォータを削除
 enforced.title: クォータが有効になったことを確認
 capped.message: >-
   ${params.namespace} の Pod は ${vars.most} 個を超えません。現在のコストは下がっていません。担当チームが原因を解消したら、ResourceQuota tasuki-cost-cap を削除してください。
+enforced.status: '${result.counts ? "クォータが Pod を数えています" : "クォータのコントローラーはまだ Pod を数えていません"}'

@@ -86,6 +86,7 @@ verify:
     with: { apiVersion: v1, kind: ResourceQuota, namespace: "${params.namespace}", name: tasuki-cost-cap }
     keep: { counts: result.?status.?used.?pods.hasValue() }
     until: result.counts
+    status: '${result.counts ? "the quota counts pods" : "the quota controller has not counted the pods yet"}'
     every: 5s
     within: 5m
   - id: capped

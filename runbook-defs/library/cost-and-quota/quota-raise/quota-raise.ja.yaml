@@ -39,3 +39,5 @@ finish-2.message: >-
   サポートケースで理由を説明してください。
   既存のケースは ${listed(steps.decided.ticket, "なし")} です。
 finish-3.message: 「${vars.quota.quotaName}」は ${steps.applied.value.orValue(0)} になりました。拒否された操作を再試行してください。
+decided.status: 'リクエストの状態: ${result.status}。サポートケース: ${listed(result.ticket, "なし")}'
+applied.status: '現在のクォータ: ${result.value}'

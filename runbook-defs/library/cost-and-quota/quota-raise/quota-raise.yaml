@@ -107,6 +107,7 @@ verify:
             params: { requestId: "${steps.request.id.orValue(steps.requests.open.join(''))}" } }
     keep: { status: result.requestedQuota.status, ticket: result.requestedQuota.caseId }
     until: '!(result.status in ["PENDING", "CASE_OPENED"])'
+    status: 'the request is ${result.status}; support case: ${listed(result.ticket, "none")}'
     every: 15m
     within: 7d
   - id: applied                           # a closed case says nothing, and an approved value takes a while
@@ -117,6 +118,7 @@ verify:
             params: { serviceCode: "${params.service}", quotaCode: "${vars.quota.quotaCode}" } }
     keep: { value: int(result.quota.value) }
     until: result.value > vars.value
+    status: the quota is ${result.value}
     every: 5m
     within: 1h
     on-timeout: continue

@@ -14,4 +14,5 @@ allow.gate: >-
   費用は 3 倍程度になることがあります。
 forbid.title: スポットのみに戻す（オンデマンドのノードは入れ替えられます）
 taken.title: 新しい設定で NodePool が Ready になるまで確認
-finish-2.message: ${params.name} はオンデマンドを起動できるようになりました。Git に反映し、Pending の Pod が配置されることを確認してください。
+finish-2.message: ${params.name} はオンデマンドを起動できるようになりました。実際の起動は未確認です。Git に反映し、Pending の Pod が配置されることを確認してください。
+taken.status: '${result.ready ? "NodePool は Ready です" : "変更後の NodePool はまだ Ready になっていません"}'

@@ -56,7 +56,8 @@ steps:
         result.?status.?conditions.orValue([]).exists(c, c.type == "Ready" && c.status == "True"
         && c.?observedGeneration.orValue(0) == result.?metadata.?generation.orValue(0))
     until: result.ready
+    status: '${result.ready ? "the NodePool is Ready" : "Karpenter has not reported the changed NodePool as Ready"}'
     within: 5m
   - finish:
       outcome: done
-      message: ${params.name} may launch On-Demand. Commit that to Git, and check that Pending pods get nodes.
+      message: ${params.name} may launch On-Demand. No launch was verified. Commit that to Git, and check that Pending pods get nodes.

@@ -29,4 +29,8 @@ isPrimary.title: ${vars.failoverTarget} がプライマリになったことを�
 calm.title: ElastiCache が変更を受け付けるまで待機
 automatic.title: 自動フェイルオーバーを有効に戻す
 isAutomatic.title: 自動フェイルオーバーが元の設定であることを確認
-promoted.message: ${vars.failoverTarget} がプライマリになりました。${steps.was.primary} に書き込み続けるクライアントは再起動してください。
+promoted.message: ${vars.failoverTarget} がプライマリになりました。${steps.was.primary} に書き込み続けるクライアントは再起動してください。書き込みはテストしていません。
+isManual.status: 'グループの状態: ${listed(result.replicationGroups.map(g, g.status), "-")}。自動フェイルオーバー: ${listed(result.replicationGroups.map(g, g.automaticFailover), "-")}'
+isAutomatic.status: 'グループの状態: ${listed(result.replicationGroups.map(g, g.status), "-")}。自動フェイルオーバー: ${listed(result.replicationGroups.map(g, g.automaticFailover), "-")}'
+calm.status: 'グループの状態: ${listed(result.replicationGroups.map(g, g.status), "-")}'
+isPrimary.status: 'プライマリ: ${listed(flatten(flatten(result.replicationGroups.map(g, g.nodeGroups)).map(n, n.nodeGroupMembers)).filter(m, m.currentRole == "primary").map(m, m.cacheClusterId), "なし")}'

@@ -65,6 +65,9 @@ steps:
         with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
                 params: { replicationGroupId: "${params.group}" } }
         until: result.replicationGroups.exists(g, g.status == "available" && g.automaticFailover == "disabled")
+        status: >-
+          the group is ${listed(result.replicationGroups.map(g, g.status), "-")}; automatic failover:
+          ${listed(result.replicationGroups.map(g, g.automaticFailover), "-")}
         every: 10s
         within: 15m
       - id: promote
@@ -84,6 +87,9 @@ steps:
         until: >-
           result.replicationGroups.exists(g, g.nodeGroups.exists(n,
           n.nodeGroupMembers.exists(m, m.cacheClusterId == vars.failoverTarget && m.currentRole == "primary")))
+        status: >-
+          primary: ${listed(flatten(flatten(result.replicationGroups.map(g, g.nodeGroups)).map(n, n.nodeGroupMembers)).filter(m,
+          m.currentRole == "primary").map(m, m.cacheClusterId), "none")}
         every: 10s
         within: 15m
     finally:
@@ -94,6 +100,7 @@ steps:
         with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
                 params: { replicationGroupId: "${params.group}" } }
         until: result.replicationGroups.exists(g, g.status == "available")
+        status: the group is ${listed(result.replicationGroups.map(g, g.status), "-")}
         every: 10s
         within: 15m
       - id: automatic
@@ -112,7 +119,14 @@ steps:
     with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
             params: { replicationGroupId: "${params.group}" } }
     until: result.replicationGroups.exists(g, g.status == "available" && (g.automaticFailover == "enabled") == steps.was.automatic)
+    status: >-
+      the group is ${listed(result.replicationGroups.map(g, g.status), "-")}; automatic failover: ${listed(result.replicationGroups.map(g,
+      g.automaticFailover), "-")}
     every: 10s
     within: 15m
   - id: promoted
-    finish: { outcome: done, message: "${vars.failoverTarget} is the primary. Restart clients that still write to ${steps.was.primary}." }
+    finish:
+      outcome: done
+      message: >-
+        ${vars.failoverTarget} is the primary, as ElastiCache reports. No write was tested. Restart clients that still write to
+        ${steps.was.primary}.

@@ -47,8 +47,9 @@ failover.gate: >-
   !steps.db.isCluster ? "インスタンスを再起動するため、再起動待ちのパラメータも適用されます。"
   : steps.db.engine == "mysql" ? "RDS for MySQL では RDS が昇格先を選ぶため、遅延を確認していない別のリーダーになることがあります。" : ""}
 calm.title: アラームが OK に戻るまで確認
-finish-2.message: ${steps.db.name} のフェイルオーバーが完了しました。${steps.db.writer} に書き込み続けるクライアントは再起動してください。
+finish-2.message: '${steps.db.name} のフェイルオーバーが完了しました。${steps.db.writer} に書き込み続けるクライアントは再起動してください。${params.probeSchema == "" ? "書き込みはテストしていません。" : ""}'
 findingRisky.message: >-
   ${steps.db.name} は ${steps.db.status} です。このままでは ${vars.failoverTarget}（${steps.db.lagInWords.ja}、許容値 ${params.maxLagMillis} ms）へフェイルオーバーしません。${
   "no-backup" in vars.risks ? "1 時間以内のバックアップがありません。" : ""}${"pending-change" in vars.risks ? "保留中の変更があります。" : ""}先にこれらを確認してください。${
   size(vars.risks) > 0 ? "許容する場合は despite=" + vars.risks.join(",") + " を付けて開始してください。" : ""}
+calm.status: 'アラームの状態: ${listed(result.states, "見つかりません")}'

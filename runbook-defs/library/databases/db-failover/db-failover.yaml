@@ -140,11 +140,11 @@ steps:                                    # a false assert undoes and ends the r
     title: The alarm is OK again
     when: params.alarm != "" && params.database == steps.db.name    # one on the old writer says nothing now
     action: aws.call
-    with: { service: cloudwatch, operation: DescribeAlarms, region: "${params.region}",
-            params: { alarmNames: ["${params.alarm}"] } }
+    with: { service: cloudwatch, operation: DescribeAlarms, region: "${params.region}", params: { alarmNames: ["${params.alarm}"] } }
     keep: { states: "result.metricAlarms.map(a, a.stateValue)" }
     until: result.states == ["OK"]
+    status: the alarm is ${listed(result.states, "not found")}
     within: 20m
   - finish:
       outcome: done
-      message: ${steps.db.name} has failed over. Restart clients that still write to ${steps.db.writer}.
+      message: '${steps.db.name} has failed over.${params.probeSchema == "" ? " No write was tested." : ""} Restart clients that still write to ${steps.db.writer}.'

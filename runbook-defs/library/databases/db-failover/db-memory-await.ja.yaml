@@ -13,3 +13,4 @@ practice.gate: 訓練として ${params.cluster} のシャード ${steps.shards.
 practice.undo: フェイルバックも停止を伴うため、別の実行で行います。
 whole.title: 全ノードが利用可能であることを確認
 back.message: ${params.cluster} の全ノードが利用可能です。再接続していないクライアントは再起動してください。
+whole.status: 'クラスターの状態: ${listed(result.states, "-")}。利用できないノード: ${listed(result.down, "なし")}'

@@ -27,7 +27,7 @@ steps:
   - id: practice
     title: Fail the shard ${steps.shards.first} over
     when: run.drill
-    gate: Fail the shard ${steps.shards.first} of ${params.cluster} overfor the drill? Its connections break.
+    gate: Fail the shard ${steps.shards.first} of ${params.cluster} over for the drill? Its connections break.
     lock: database/${params.cluster}
     action: aws.call
     with: { service: memorydb, operation: FailoverShard, region: "${params.region}",
@@ -38,8 +38,12 @@ steps:
     action: aws.call
     with: { service: memorydb, operation: DescribeClusters, region: "${params.region}",
             params: { clusterName: "${params.cluster}", showShardDetails: true } }
-    keep: { healthy: 'result.clusters.exists(c, c.status == "available" && c.shards.all(s, s.nodes.all(n, n.status == "available")))' }
+    keep:
+      healthy: result.clusters.exists(c, c.status == "available" && c.shards.all(s, s.nodes.all(n, n.status == "available")))
+      states: result.clusters.map(c, c.status)
+      down: flatten(flatten(result.clusters.map(c, c.shards)).map(s, s.nodes)).filter(n, n.status != "available").map(n, n.name)
     until: result.healthy
+    status: 'the cluster is ${listed(result.states, "-")}; nodes that are not available: ${listed(result.down, "none")}'
     every: 30s
     stable: 1m
     within: 30m

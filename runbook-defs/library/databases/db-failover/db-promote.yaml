@@ -31,6 +31,9 @@ steps:
         until: >-
           result.status in ["available", "backing-up", "storage-optimization"] && result.members.exists(m, m.isClusterWriter)
           && result.members.exists(m, !m.isClusterWriter && m.dbInstanceIdentifier == params.writer)
+        status: >-
+          the cluster is ${result.status}; writer: ${listed(result.members.filter(m, m.isClusterWriter).map(m, m.dbInstanceIdentifier),
+          "none")}
         every: 10s
         stable: ${params.steady}
         within: 30m
@@ -49,5 +52,6 @@ steps:
                 params: { dbInstanceIdentifier: "${params.database}" } }
         keep: { status: "result.dbInstances[0].dbInstanceStatus", zone: "result.dbInstances[0].availabilityZone" }
         until: result.status in ["available", "backing-up", "storage-optimization"] && result.zone != params.writer
+        status: the instance is ${result.status} in ${result.zone}
         stable: ${params.steady}
         within: 30m

@@ -66,5 +66,10 @@ steps:
         until: >-
           result.globalClusters.exists(g, g.status == "available"
           && g.globalClusterMembers.exists(m, m.isWriter && m.dbClusterArn == steps.regions.failoverTarget))
+        status: >-
+          the database is ${listed(result.globalClusters.map(g, g.status), "-")}; writer: ${listed(flatten(result.globalClusters.map(g,
+          g.globalClusterMembers)).filter(m, m.isWriter).map(m, m.dbClusterArn), "none")}
         within: 30m
-  - finish: { outcome: done, message: "${steps.regions.failoverTarget} is now the writer. Repoint clients that use a regional endpoint." }
+  - finish:
+      outcome: done
+      message: ${steps.regions.failoverTarget} is now the writer. No write was tested. Repoint clients that use a regional endpoint.

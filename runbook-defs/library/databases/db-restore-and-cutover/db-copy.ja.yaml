@@ -10,3 +10,4 @@ ofInstance.title: インスタンスを復元
 ofTable.title: テーブルを復元
 ofTable.undo: コピーは誰かが削除するまで残ります。
 active.title: 新しいテーブルが使えるまで確認
+active.status: 'テーブルの状態: ${result.status}'

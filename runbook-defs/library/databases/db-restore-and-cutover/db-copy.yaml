@@ -33,6 +33,7 @@ steps:
             params: { tableName: "${params.name}" } }
     keep: { status: result.table.tableStatus }
     until: result.status == "ACTIVE"
+    status: the table is ${result.status}
     every: 2m
     within: 12h
 outputs:

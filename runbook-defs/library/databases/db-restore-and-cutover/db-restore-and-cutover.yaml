@@ -103,5 +103,5 @@ steps:
   - finish:
       outcome: done
       message: >-
-        ${params.database} has the data of ${vars.time}. Move proxies and replicas first, then restart clients and writers.
-        Keep ${vars.stem}-old for three days at least: it has the later writes.
+        ${params.database} has the data of ${vars.time}.${params.probeSchema == "" ? " No write was tested." : ""} Move proxies and replicas
+        first, then restart clients and writers. Keep ${vars.stem}-old for three days at least: it has the later writes.

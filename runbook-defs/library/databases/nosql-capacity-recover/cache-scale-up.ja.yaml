@@ -19,3 +19,4 @@ enlarge.gate: >-
   費用は約 2 倍になり、保留中の変更も適用され、接続が数秒切れます。
 enlarge.undo: データが元のサイズに収まらない可能性があります。
 enlarged.title: 新しいノードが稼働するまで確認
+enlarged.status: 'グループの状態とノードタイプ: ${listed(result.groups, "なし")}'

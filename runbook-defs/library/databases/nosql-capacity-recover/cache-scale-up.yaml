@@ -59,7 +59,10 @@ steps:
     action: aws.call
     with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
             params: { replicationGroupId: "${steps.node.group}" } }
-    keep: { ready: 'result.replicationGroups.exists(g, g.status == "available" && g.cacheNodeType == steps.sizes.next)' }
+    keep:
+      ready: result.replicationGroups.exists(g, g.status == "available" && g.cacheNodeType == steps.sizes.next)
+      groups: result.replicationGroups.map(g, g.status + " " + g.cacheNodeType)
     until: result.ready
+    status: 'state and node type of the group: ${listed(result.groups, "none")}'
     every: 1m
     within: 2h

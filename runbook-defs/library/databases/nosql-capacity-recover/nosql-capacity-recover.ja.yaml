@@ -18,4 +18,4 @@ parameters.region: リージョン。空なら対象のリージョン
 assert-1.message: table か cacheNode のどちらか一方を指定してください。
 table.title: テーブルを調べ、承認後にキャパシティを倍増
 cache.title: キャッシュを調べ、承認後にノードを拡大
-finish-1.message: ${params.table}${params.cacheNode} を増強しました。コードに反映するか、1 日安定したら元に戻してください。
+finish-1.message: '${params.table}${params.cacheNode} を増強しました。コードに反映するか、1 日安定したら元に戻してください。${params.alarm == "" ? "容量が足りるかは未確認のため、メトリクスを確認してください。" : ""}'

@@ -56,5 +56,5 @@ steps:
   - finish:
       outcome: done
       message: >-
-        ${params.table}${params.cacheNode} has more capacity. Make the same change in its source code, or lower it after
-        a quiet day.
+        ${params.table}${params.cacheNode} has more capacity.${params.alarm == "" ? " Whether that is enough was NOT checked: watch its
+        metrics." : ""} Make the same change in its source code, or lower it after a quiet day.

@@ -26,3 +26,4 @@ raise.gate: >-
 scaled.title: Auto Scaling の最小値を引き上げ
 scaledBack.title: Auto Scaling の設定を元に戻す
 raisedUnits.title: キャパシティが反映されるまで確認
+raisedUnits.status: '読み書き合計のユニット数: ${result.units}（目標 ${steps.load.reads + steps.load.writes - vars.units + vars.raised}）'

@@ -82,4 +82,5 @@ steps:
         .map(i, i.provisionedThroughput.readCapacityUnits + i.provisionedThroughput.writeCapacityUnits)[?0]
         .orValue(result.table.provisionedThroughput.readCapacityUnits + result.table.provisionedThroughput.writeCapacityUnits)
     until: result.units >= steps.load.reads + steps.load.writes - vars.units + vars.raised
+    status: it has ${result.units} of ${steps.load.reads + steps.load.writes - vars.units + vars.raised} units, for reads and writes together
     within: 30m

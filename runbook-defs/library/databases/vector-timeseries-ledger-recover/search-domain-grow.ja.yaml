@@ -20,3 +20,4 @@ grow.gate: >-
   全データが新しいノードへ移される場合は数時間かかり、負荷も増えます。
 grow.undo: データが元のサイズに収まらない可能性があります。
 grown.title: 拡張の完了を確認
+grown.status: 'ドメインは${result.busy ? "変更中" : "変更中ではありません"}。各ノードの容量: ${result.gib} GiB'

@@ -52,7 +52,11 @@ steps:
     action: aws.call
     with: { service: opensearch, operation: DescribeDomain, region: "${params.region}",
             params: { domainName: "${params.name}" } }
-    keep: { ready: "!result.domainStatus.processing && result.domainStatus.ebsOptions.volumeSize == vars.gib" }
+    keep:
+      ready: '!result.domainStatus.processing && result.domainStatus.ebsOptions.volumeSize == vars.gib'
+      busy: result.domainStatus.processing
+      gib: result.domainStatus.ebsOptions.volumeSize
     until: result.ready
+    status: 'AWS ${result.busy ? "is changing" : "is not changing"} the domain; each node has ${result.gib} GiB'
     every: 1m
     within: 6h

@@ -20,3 +20,4 @@ sync.undo: ベクトルはドキュメントの内容に従います。
 assert-3.message: >-
   ${source} の同期は ${steps.synced.status} で、${steps.synced.failed} 件のドキュメントが失敗しました。
   警告を確認してください。
+synced.status: '同期の状態: ${result.status}。失敗したドキュメント: ${result.failed} 件'

@@ -50,6 +50,7 @@ steps:
                           ingestionJobId: "${steps.sync.job}" } }
         keep: { status: result.ingestionJob.status, failed: result.ingestionJob.statistics.numberOfDocumentsFailed }
         until: result.status in ["COMPLETE", "FAILED", "STOPPED"]
+        status: 'the sync is ${result.status}; failed documents: ${result.failed}'
         every: 1m
         within: 6h
       - assert: steps.synced.status == "COMPLETE" && steps.synced.failed == 0

@@ -24,4 +24,4 @@ finish-2.message: >-
 finish-3.message: >-
   ${steps.influx.name} は ${steps.influx.status} です（${steps.influx.dbInstanceType}、${steps.influx.allocatedStorage} GiB、${steps.influx.deploymentType}）。
   ディスク・メモリ・系列数を確認し、再起動・拡張・復元は手動で行ってください。
-finish-4.message: ${params.name} への変更が完了しました。書き込みと、答えの分かっている検索を試してください。
+finish-4.message: ${params.name} への変更が完了しました。リクエストはテストしていません。書き込みと、答えの分かっている検索を試してください。

@@ -68,5 +68,6 @@ steps:
     run: search-knowledge-sync
     with: { id: "${params.name}", region: "${params.region}" }
   - { id: calm, run: alarm-calms, with: { alarm: "${params.alarm}", region: "${params.region}" } }
-  - finish: { outcome: done,
-              message: "${params.name} was changed as approved. Try a write, and some searches whose answers you know." }
+  - finish:
+      outcome: done
+      message: '${params.name} was changed as approved. No request was tested: try a write, and some searches whose answers you know.'

@@ -90,6 +90,9 @@ verify:
     with: { namespace: AWS/ApiGateway, metric: "${vars.fails ? '5XXError' : '4XXError'}",
             dimensions: "${steps.api.dimensions}", region: "${params.region}" }
     until: result.points.exists(p, p.at > vars.since) && result.value * 100.0 <= params.normal
+    status: >-
+      ${result.points.exists(p, p.at > vars.since) ? string(double(int(result.value * 1000.0)) / 10.0) + " % of requests fail" : "CloudWatch
+      has no data since the change"}
     within: 30m
     stable: ${params.steady}
     every: ${min([params.steady, duration("1m")])}

@@ -1,10 +1,6 @@
 texts: ja
 title: サイトに大量アクセスする IP アドレスの遮断
-summary: >-
-  AWS WAF の Web ACL を通過するリクエストのうち、大きな割合を占める IPv4 アドレスを特定します。
-  承認後に IP セットへ 1 日だけ追加し、その後削除します。
-  Web ACL にはその IP セットをブロックするルールが必要で、ルール自体は変更しません。
-  多数のアドレスからの攻撃・レート制限・チャレンジ・Shield・オリジンの増強は手動で対応します。
+summary: AWS WAF の Web ACL を通過するリクエストのうち、大きな割合を占める IPv4 アドレスを特定します。 承認後に IP セットへ 1 日だけ追加し、その後削除します。5 分後も WAF を通過している場合は直ちに削除し、「封じ込めは未完了」で終了します。 Web ACL にはその IP セットをブロックするルールが必要で、ルール自体は変更しません。 多数のアドレスからの攻撃・レート制限・チャレンジ・Shield・オリジンの増強は手動で対応します。
 symptoms.1: DDoS 攻撃を受けている
 symptoms.2: 少数の IP アドレスから大量のリクエストが来る
 symptoms.3: ボットやスクレイパーでサイトが過負荷になる
@@ -38,4 +34,7 @@ mitigate.gate: >-
   ルールが Count の場合は遮断されません。
 add.title: ${params.ipSet} に追加
 add.undo: 実行の終わり方にかかわらず削除されます。
-finish-3.message: ${vars.added.join(", ")} の遮断を終了しました。レート制限ルールがあれば、次回は自動で防げます。
+inSet.status: '${result.all ? "IP セットに追加されました" : "IP セットにまだないアドレスがあります"}'
+passes.message: 攻撃の封じ込めは未完了です。${steps.traffic.name} は ${steps.effect.allowed.join(", ")} をまだ通しているため、アドレスを ${params.ipSet} から削除します。この IP セットのルールを Block にして最優先にし、再実行してください。
+unverified.message: ${vars.added.join(", ")} を ${params.ipSet} に追加し、削除しました。WAF のサンプルを参照できなかったため、封じ込めは未完了として扱ってください。メトリクス AllowedRequests と BlockedRequests を確認してください。
+over.message: ${vars.added.join(", ")} の遮断を終了しました。変更後の WAF のサンプルに、これらのアドレスから通過したリクエストはありませんでした。ほかのアドレスからの通信は未確認です。レート制限ルールがあれば、次回は自動で防げます。

@@ -14,6 +14,9 @@ given:
     before: { lockToken: t1, ipSet: { addresses: [192.0.2.1/32] } }
     latest: { lockToken: t3, ipSet: { addresses: [192.0.2.1/32, 198.51.100.7/32, 192.0.2.2/32] } }
     inSet: { ipSet: { addresses: [198.51.100.7/32] } }
+    all: { webACLs: [ { name: shop, id: w1, arn: "arn:aws:wafv2:eu-west-1:111122223333:regional/webacl/shop/w1" } ] }
+    one: { webACL: { visibilityConfig: { metricName: shop } } }
+    since: { sampledRequests: [ { action: ALLOW, weight: 1, request: { clientIP: 203.0.113.5 } } ] }
 cases:
   - name: diagnose names the heavy address, and no private one
     mode: diagnose
@@ -26,6 +29,14 @@ cases:
       inputs:
         add: { params: { addresses: [192.0.2.1/32, 198.51.100.7/32], lockToken: t1 } }
         release/remove: { params: { addresses: [192.0.2.1/32, 192.0.2.2/32], lockToken: t3 } }
+  - name: a rule that only counts contains nothing, and the run says so within minutes
+    answers: { since: { sampledRequests: [ { action: ALLOW, weight: 900, request: { clientIP: 198.51.100.7 } } ] } }
+    responders: [ { at: mitigate, by: hanako, approve: true } ]
+    expect: { outcome: handed-over, within: 10m, message: "NOT contained: shop still allows 198.51.100.7", finally: [release/latest, release/remove] }
+  - name: samples that cannot be read are no success
+    answers: { since: { error: denied } }
+    responders: [ { at: mitigate, by: hanako, approve: true } ]
+    expect: { outcome: handed-over, message: samples could not be read }
   - name: an undo lets it in at once
     answers: { inSet: { error: denied } }
     responders: [ { at: mitigate, by: hanako, approve: true }, { at: inSet, by: taro, choose: undo, reason: no help } ]

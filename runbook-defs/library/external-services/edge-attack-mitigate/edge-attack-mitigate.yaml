@@ -4,7 +4,8 @@ category: external-services
 owner: "@platform-sre"
 summary: >-
   Finds the IPv4 addresses that send a large share of the requests that an AWS WAF web ACL allows. After approval, it
-  adds them to an IP set for a day and then removes them. The web ACL needs a rule that blocks that set; the runbook
+  adds them to an IP set for a day and then removes them. If WAF still allows them after five minutes, it removes them
+  at once and ends with "NOT contained". The web ACL needs a rule that blocks that set; the runbook
   never changes rules. Floods from many addresses, rate rules, challenges, Shield and scaling the origin need manual
   work.
 symptoms:
@@ -101,13 +102,36 @@ steps:
                 params: { name: "${params.ipSet}", scope: "${params.scope}", id: "${steps.traffic.setId}" } }
         keep: { all: "vars.added.all(cidr, cidr in result.ipSet.addresses)" }
         until: result.all
+        status: '${result.all ? "the set has the addresses" : "the set does not have all the addresses yet"}'
         within: 5m
-      - wait: ${params.keepFor}
+      - set: { watch: 'min([params.keepFor, duration("5m")])' }
+      - id: effect
+        run: waf-still-allowed
+        with: { webAcl: "${steps.traffic.name}", scope: "${params.scope}", addresses: "${vars.added}", watch: "${vars.watch}",
+                region: "${params.region}" }
+      - id: passes
+        when: size(steps.effect.allowed) > 0
+        finish:
+          outcome: handed-over
+          message: >-
+            The attack is NOT contained: ${steps.traffic.name} still allows ${steps.effect.allowed.join(", ")}, so the addresses are taken
+            out of ${params.ipSet} again. Set the action of that set's rule to Block, make it the first rule, and start again.
+      - { when: params.keepFor > vars.watch, wait: "${params.keepFor - vars.watch}" }
     finally:
       - id: release
         run: waf-addresses-remove
         with: { name: "${params.ipSet}", id: "${steps.traffic.setId}", scope: "${params.scope}", addresses: "${vars.added}",
                 region: "${params.region}" }
-  - finish:
+  - id: unverified
+    when: "!steps.effect.checked"
+    finish:
+      outcome: handed-over
+      message: >-
+        ${vars.added.join(", ")} were in ${params.ipSet}, and are removed again. WAF's samples could not be read, so treat the attack
+        as NOT contained: check the metrics AllowedRequests and BlockedRequests.
+  - id: over
+    finish:
       outcome: done
-      message: ${vars.added.join(", ")} were blocked, and are now allowed again. A rate rule would stop the next flood by itself.
+      message: >-
+        ${vars.added.join(", ")} were blocked, and are now allowed again. WAF's samples after the change had no allowed request of
+        theirs. Traffic from other addresses was NOT checked. A rate rule would stop the next flood by itself.

@@ -8,3 +8,4 @@ degrade.title: 担当者が代替手段に切り替え
 degrade.undo: 最後に必ず切り戻しを依頼します。
 back.title: 連携先の復旧を待機
 restore.title: 担当者が代替手段を解除
+back.status: '連携先の応答: ${result.says}'

@@ -19,8 +19,11 @@ steps:
         title: Wait for the partner
         action: http.probe
         with: { url: "${params.url}" }
-        keep: { ok: result.ok }
+        keep:
+          ok: result.ok
+          says: 'result.reachable ? "HTTP " + string(result.status) : result.error'
         until: result.ok
+        status: the partner gives ${result.says}
         every: '${params.steady < duration("1m") ? duration("5s") : duration("1m")}'
         stable: ${params.steady}
         within: 48h                       # then the run is held here, inside the group, so "finally" does not run yet

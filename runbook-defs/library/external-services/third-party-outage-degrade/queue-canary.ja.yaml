@@ -14,3 +14,5 @@ halt.title: 試験的な再送を停止
 halted.title: 試験的な再送の停止を確認
 some.message: ${params.name} のメッセージは 1 件も移動しませんでした。SQS でタスクの失敗理由を確認してください。
 stayAway.title: ${steps.halted.sent} 件が戻ってこないことを確認
+halted.status: '移動は${result.over ? "停止済み" : "実行中"}。送信済み: ${result.sent} 件'
+stayAway.status: デッドレターは ${result.attributes["ApproximateNumberOfMessages"]} 件（想定は ${steps.letters.messages - steps.halted.sent} 件以下）

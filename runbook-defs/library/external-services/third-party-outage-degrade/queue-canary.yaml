@@ -42,6 +42,7 @@ steps:
           over: result.results.exists(t, !(t.status in ["RUNNING", "CANCELLING"]))
           sent: sum([0] + result.results.map(t, t.approximateNumberOfMessagesMoved))
         until: result.over
+        status: 'the move ${result.over ? "has stopped" : "still runs"}; messages sent: ${result.sent}'
         every: 5s
         within: 5m
       - id: some
@@ -54,6 +55,7 @@ steps:
         with: { service: sqs, operation: GetQueueAttributes,
                 params: { queueUrl: "${steps.letters.url}", attributeNames: [ApproximateNumberOfMessages] } }
         until: int(result.attributes["ApproximateNumberOfMessages"]) <= steps.letters.messages - steps.halted.sent
+        status: ${result.attributes["ApproximateNumberOfMessages"]} dead letters; at most ${steps.letters.messages - steps.halted.sent} are expected
         every: '${params.steady < duration("1m") ? duration("5s") : duration("1m")}'
         stable: ${params.steady}
         within: ${params.steady + duration("5m")}

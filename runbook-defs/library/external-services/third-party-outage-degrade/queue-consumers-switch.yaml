@@ -21,5 +21,6 @@ steps:
         with: { service: lambda, operation: GetEventSourceMapping, params: { uuid: "${uuid}" } }
         keep: { phase: result.state }
         until: 'result.phase == (params.enabled ? "Enabled" : "Disabled")'
+        status: the consumer is ${result.phase}
         every: 5s
         within: 5m

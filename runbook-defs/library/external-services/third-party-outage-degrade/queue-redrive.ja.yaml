@@ -14,3 +14,5 @@ moved.give-up: >-
 empty.title: メッセージが戻ってこないことを確認
 move.title: デッドレターを再送
 cancel.title: デッドレターの再送を中止
+moved.status: ${steps.dead.messages} 件中 ${sum([0] + result.results.map(t, t.approximateNumberOfMessagesMoved))} 件を移動済み
+empty.status: 'デッドレター: ${result.attributes["ApproximateNumberOfMessages"]} 件'

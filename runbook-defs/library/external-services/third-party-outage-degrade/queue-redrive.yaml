@@ -37,6 +37,7 @@ steps:
         action: aws.call                  # answers the latest task
         with: { service: sqs, operation: ListMessageMoveTasks, params: { sourceArn: "${steps.dead.arn}" } }
         until: result.results.exists(t, t.status == "COMPLETED")
+        status: ${sum([0] + result.results.map(t, t.approximateNumberOfMessagesMoved))} of ${steps.dead.messages} messages are moved
         give-up:
           when: result.results.exists(t, t.status in ["FAILED", "CANCELLED"])
           message: "The move has stopped: ${result.results[0].status} ${result.results[0].failureReason}"
@@ -51,6 +52,7 @@ steps:
           operation: GetQueueAttributes
           params: { queueUrl: "${steps.dead.url}", attributeNames: [ApproximateNumberOfMessages] }
         until: result.attributes["ApproximateNumberOfMessages"] == "0"
+        status: 'dead letters: ${result.attributes["ApproximateNumberOfMessages"]}'
         every: ${vars.every}
         stable: ${params.steady}
         within: ${params.steady + duration("10m")}

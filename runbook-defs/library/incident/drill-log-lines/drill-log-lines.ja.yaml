@@ -16,3 +16,4 @@ plant.undo: 行はストリームと一緒に削除されます。
 planted.title: 書き込んだ行の確認
 drill.title: 訓練の終了待ち
 late.message: 訓練による終了がなかったため、ストリームを自動で削除します。
+planted.status: '読み取れる行: ${result.count} 行'

@@ -49,6 +49,7 @@ steps:
     with: { service: logs, operation: GetLogEvents, params: { logGroupName: "${params.group}", logStreamName: "${params.stream}" } }
     keep: { count: size(result.events) }
     until: result.count > 0
+    status: 'lines that can be read: ${result.count}'
     every: 5s
     within: 2m
   - { id: drill, title: Wait for the end of the drill, wait: 5h }

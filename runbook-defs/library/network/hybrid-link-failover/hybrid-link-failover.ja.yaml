@@ -38,7 +38,6 @@ cover.title: ${network} の静的ルートを追加
 uncover.title: 静的ルートを削除
 moved.title: バックアップ回線のルートが有効になるまで確認
 answers.title: オンプレミスへの疎通を確認
-finish-2.message: >-
-  ${steps.links.backup} へ切り替えました。
-  回線事業者に連絡してください。
-  切り戻すときは ${steps.links.table} で静的ルート（${listed(steps.routes.learnt, "なし")}）を削除し、次のルートを ${steps.links.primary} へ向けてください（${listed(steps.routes.static, "なし")}）。
+finish-2.message: '${steps.links.backup} へ切り替えました。 回線事業者に連絡してください。 切り戻すときは ${steps.links.table} で静的ルート（${listed(steps.routes.learnt, "なし")}）を削除し、次のルートを ${steps.links.primary} へ向けてください（${listed(steps.routes.static, "なし")}）。${!params.host.hasValue() ? "接続はテストしていないため、試してください。" : ""}'
+moved.status: 'バックアップ経由の有効なルート: ${listed(result.active, "なし")}'
+answers.status: '${result.ok ? "接続に成功しました" : "接続できません: " + result.error}'

@@ -117,8 +117,11 @@ steps:
     with: { service: ec2, operation: SearchTransitGatewayRoutes, region: "${params.region}",
             params: { transitGatewayRouteTableId: "${steps.links.table}",
                       filters: [ { name: attachment.transit-gateway-attachment-id, values: ["${steps.links.backup}"] } ] } }
-    keep: { all: 'vars.networks.all(n, result.routes.exists(r, r.destinationCidrBlock == n && r.state == "active"))' }
+    keep:
+      all: vars.networks.all(n, result.routes.exists(r, r.destinationCidrBlock == n && r.state == "active"))
+      active: result.routes.filter(r, r.destinationCidrBlock in vars.networks && r.state == "active").map(r, r.destinationCidrBlock)
     until: result.all
+    status: 'active routes over the backup: ${listed(result.active, "none")}'
     within: 5m
   - id: answers
     title: Your site answers
@@ -126,9 +129,11 @@ steps:
     action: tcp.probe
     with: { host: "${params.host.value()}", port: "${params.port}" }
     until: result.ok
+    status: '${result.ok ? "a connection succeeds" : "no connection: " + result.error}'
     within: 5m
   - finish:
       outcome: done
       message: >-
-        The routes go over ${steps.links.backup}. Tell the carrier. To go back, in ${steps.links.table} delete the static routes
-        (${listed(steps.routes.learnt, "none")}), and point these at ${steps.links.primary}: ${listed(steps.routes.static, "none")}.
+        The routes go over ${steps.links.backup}. ${!params.host.hasValue() ? "No connection was tested: try one. " : ""}Tell the carrier.
+        To go back, in ${steps.links.table} delete the static routes (${listed(steps.routes.learnt, "none")}), and point these at
+        ${steps.links.primary}: ${listed(steps.routes.static, "none")}.

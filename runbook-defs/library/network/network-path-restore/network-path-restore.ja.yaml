@@ -40,4 +40,5 @@ assert-5.message: ${size(vars.rules)} 件の差分があります。1 回に復�
 record.evidence: ${params.resource} の変更者と変更内容
 restored.message: ${params.resource} に差分が残っています。設定を戻す自動処理がないか確認してください。
 finish-2.message: 'ルールは復元しましたが、経路は不通のままです: ${steps.analyzer.why.orValue('''')}'
-finish-3.message: ${params.resource} のルールを復元しました。IaC で管理している場合は、次の適用で消えないようコードも修正してください。切れた接続を保持したままのクライアントは再起動してください。
+finish-3.message: '${params.resource} のルールを復元しました。IaC で管理している場合は、次の適用で消えないようコードも修正してください。切れた接続を保持したままのクライアントは再起動してください。${!params.host.hasValue() ? "接続はテストしていません。" : ""}'
+connects.status: '${result.ok ? "接続に成功しました" : "接続できません: " + result.error}'

@@ -139,9 +139,10 @@ verify:
     action: tcp.probe
     with: { host: "${params.host.value()}", port: "${params.port}" }
     until: result.ok
+    status: '${result.ok ? "a connection succeeds" : "no connection: " + result.error}'
     within: 5m
   - finish:
       outcome: done
       message: >-
-        ${params.resource} has its rules back. If code manages it, fix the code, or its next run removes them again.
+        ${params.resource} has its rules back.${!params.host.hasValue() ? " No connection was tested." : ""} If code manages it, fix the code, or its next run removes them again.
         Restart clients that still hang on dead connections.

@@ -10,3 +10,4 @@ path.title: Reachability Analyzer のパスを作成
 analysis.title: パスの分析を開始
 dropAnalysis.title: 分析を削除
 dropPath.title: Reachability Analyzer のパスを削除
+verdict.status: '${result.over ? "分析が終了しました" : "分析中です"}'

@@ -37,6 +37,7 @@ steps:
           open: result.networkInsightsAnalyses.exists(a, a.networkPathFound)
           why: flatten(result.networkInsightsAnalyses.map(a, a.explanations.map(e, e.explanationCode) + [a.statusMessage]))
         until: result.over
+        status: '${result.over ? "the analysis has ended" : "the analysis is running"}'
         within: 10m
     finally:
       - id: dropAnalysis

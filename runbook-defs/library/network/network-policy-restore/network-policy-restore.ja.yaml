@@ -43,3 +43,4 @@ takeOut.title: 復元したポリシーを削除
 stays.title: 元に戻されないことを確認
 restored.message: >-
   ${vars.name} を${params.delete ? "削除しました" : " saved の内容に戻しました"}。実際の通信は未確認です。通信を確認し、ポリシーの管理元も修正してください。
+stays.status: '${result.version == steps.put.resourceVersion.orValue("") ? "この実行が設定した状態のままです" : "この実行の後に変更されています"}'

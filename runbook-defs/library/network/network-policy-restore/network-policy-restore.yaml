@@ -134,6 +134,7 @@ verify:
     with: { apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, namespace: "${params.namespace}", fields: "metadata.name=${vars.name}" }
     keep: { version: 'result.items.map(p, string(p.metadata.resourceVersion)).join("")' }
     until: result.version == steps.put.resourceVersion.orValue("")
+    status: '${result.version == steps.put.resourceVersion.orValue("") ? "it is as this run left it" : "something has changed it since"}'
     every: 5s
     stable: ${params.steady}
     within: ${params.steady + duration("2m")}

@@ -19,3 +19,5 @@ trim.title: ノードの予備アドレスを減らす
 trim.gate: 各ノードの予備アドレスを 2 個にしますか？全ノードで aws-node が再起動し、Pod の一斉起動は遅くなります。
 untrim.title: アドオンの設定を既定に戻す
 freed.title: 枯渇していたサブネットに 16 個の空きがあることを確認
+freed.status: '最も空きの少ないサブネットの空きアドレス: ${result.least} 個'
+verified.message: 枯渇していた各サブネットに ${steps.freed.least} 個以上の空きアドレスがあります。待機していた Pod が起動したかは未確認です。

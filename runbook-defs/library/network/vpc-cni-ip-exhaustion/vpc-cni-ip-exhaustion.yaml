@@ -113,4 +113,9 @@ verify:
     with: { service: ec2, operation: DescribeSubnets, params: { subnetIds: "${steps.it.full}" } }
     keep: { least: "min(result.subnets.map(s, s.availableIpAddressCount))" }
     until: result.least >= 16
+    status: 'free addresses in the fullest subnet: ${result.least}'
     within: 15m
+  - id: verified
+    finish:
+      outcome: done
+      message: Each subnet that was full has at least ${steps.freed.least} free addresses. Whether the waiting pods have started was NOT checked.

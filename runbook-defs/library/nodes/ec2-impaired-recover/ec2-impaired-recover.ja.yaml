@@ -44,3 +44,4 @@ finish-3.message: >-
   それ以外は OS が壊れています。
   ルートボリュームを別のインスタンスに接続して修復するか、以前のイメージに戻してください。
 finish-4.message: ${params.instance} は復旧しました。サービスを確認してから、スナップショットを削除してください。
+passes.status: 'ホストとインスタンスのステータスチェック: ${listed(result.checks, "まだありません")}'

@@ -114,7 +114,9 @@ verify:
       ok: >-
         result.instanceStatuses.exists(s, s.systemStatus.status == "ok" && s.instanceStatus.status == "ok"
         && s.attachedEbsStatus.status != "impaired")
+      checks: flatten(result.instanceStatuses.map(s, [s.systemStatus.status, s.instanceStatus.status]))
     until: result.ok
+    status: 'status checks of host and instance: ${listed(result.checks, "none yet")}'
     every: ${min([params.steady, duration("1m")])}
     stable: ${params.steady}
     within: 30m

@@ -16,7 +16,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   node: { type: name, description: The node that the alert names }
   patience: { type: duration, default: 5m, min: 5s, max: 30m, description: How long it may take to recover by itself }
-  steady: { type: duration, default: 5m, min: 5s, max: 30m, description: How long the new node must have been Ready at the end }
+  steady: { type: duration, default: 5m, min: 5s, max: 30m, description: How long the new node of an Auto Scaling group must have been Ready at the end }
 triggers:
   - source: alertmanager
     when: alert.labels.alertname in ["KubeNodeNotReady", "KubeNodeUnreachable"]
@@ -46,6 +46,7 @@ preflight:
     action: kubernetes.get
     with: { kind: Node, name: "${params.node}" }
     until: result.ready
+    status: '${result.ready ? "the node is Ready" : "the node is not Ready"}'
     every: 5s
     within: ${params.patience}
     on-timeout: continue                  # then it is replaced
@@ -125,6 +126,10 @@ verify:
     until: >-
       result.items.exists(n, n.ready && !steps.before.items.orValue([]).exists(old, old.uid == n.uid)
       && steps.survey.pool.all(label, n.labels[?label.key].orValue("") == label.value))
+    status: >-
+      new nodes of its group: ${listed(result.items.filter(n, !steps.before.items.orValue([]).exists(old, old.uid == n.uid) &&
+      steps.survey.pool.all(label, n.labels[?label.key].orValue("") == label.value)).map(n, n.name + (n.ready ? " (Ready)" : "
+      (NotReady)")), "none")}
     every: 5s
     stable: ${params.steady}
     within: 20m

@@ -9,7 +9,7 @@ symptoms.5: スポットインスタンスの中断
 parameters.node: ノードの名前またはインスタンス ID
 parameters.surge: 可能なら、ドレインの前に新しいノードを起動する
 parameters.logBucket: EKS ノードモニタリングエージェントがログを保存するバケット。空なら保存しない
-parameters.steady: 新しいノードが Ready を保つべき時間
+parameters.steady: Auto Scaling グループの新しいノードが Ready を保つべき時間
 found.title: ${params.node} を検索
 stranger.message: ${params.node} は ${target.name} のノードではありません。
 survey.title: ノードを調査
@@ -33,3 +33,5 @@ terminate.title: インスタンスを終了
 terminate.undo: インスタンスは戻せません。
 settled.title: 新しいノードが Ready を保つことを確認
 other.title: Karpenter、Auto Mode、Fargate、ハイブリッドのノードを撤去
+joined.status: '${result.there ? "同じグループの新しいノードが Ready です" : "同じグループに Ready な新しいノードがありません"}'
+settled.status: '${result.there ? "同じグループの新しいノードが Ready です" : "同じグループに Ready な新しいノードがありません"}'

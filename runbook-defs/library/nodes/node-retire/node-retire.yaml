@@ -13,7 +13,7 @@ parameters:
   node: { type: name, description: Name or instance id of the node }
   surge: { type: bool, default: true, description: "Start the new node before the drain, where that is possible" }
   logBucket: { type: string, default: "", max: 63, description: The bucket for logs from the EKS node monitoring agent; empty saves no logs }
-  steady: { type: duration, default: 5m, min: 5s, max: 30m, description: How long the new node must have been Ready }
+  steady: { type: duration, default: 5m, min: 5s, max: 30m, description: How long the new node of an Auto Scaling group must have been Ready }
 triggers:
   - source: alertmanager
     when: alert.labels.alertname in ["KubeNodeReadinessFlapping", "KubeletPlegDurationHigh"]
@@ -114,6 +114,7 @@ act:
                 result.items.exists(n, n.ready && n.created > vars.began - duration('1s')
                 && steps.survey.pool.all(label, n.labels[?label.key].orValue("") == label.value))
             until: result.there
+            status: '${result.there ? "a new node of its group is Ready" : "no new node of its group is Ready"}'
             every: 5s
             within: 15m
       - { id: drain, title: Move the pods away, run: node-evacuate, with: { node: "${vars.node}" } }
@@ -131,6 +132,7 @@ act:
             result.items.exists(n, n.ready && n.created > vars.began - duration('1s')
             && steps.survey.pool.all(label, n.labels[?label.key].orValue("") == label.value))
         until: result.there
+        status: '${result.there ? "a new node of its group is Ready" : "no new node of its group is Ready"}'
         every: 5s
         stable: ${params.steady}
         within: 45m

@@ -15,3 +15,5 @@ record.evidence: 停止したノードの Pod
 taint.title: ${params.node} を out-of-service に設定
 taint.gate: ${steps.node.instanceId} は ${steps.power.is} です。${params.node} の Pod を削除し、ボリュームをデタッチしますか？
 detached.title: ${params.node} のボリュームがすべて外れるまで確認
+detached.status: 'アタッチされたままのボリューム: ${result.left} 個'
+verified.message: ${params.node} にアタッチされたボリュームはありません。Pod が別のノードで起動したかは未確認です。マシンを再び使う前に taint を外してください。

@@ -66,5 +66,12 @@ verify:
     with: { kind: VolumeAttachment, limit: 5000 }
     keep: { left: "size(result.items.filter(a, a.nodeName == params.node))" }
     until: result.left == 0
+    status: 'volumes that are still attached: ${result.left}'
     every: 10s
     within: 10m
+  - id: verified
+    finish:
+      outcome: done
+      message: >-
+        No volume is attached to ${params.node}. Whether its pods have started elsewhere was NOT checked. Remove the taint before the
+        machine is used again.

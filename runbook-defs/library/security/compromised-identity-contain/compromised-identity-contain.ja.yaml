@@ -26,18 +26,9 @@ deny.title: ${steps.who.name} の全操作を拒否
 deny.gate: >-
   ${steps.who.arn} の全操作を拒否しますか？使用中のシステムはすべて止まります。${params.key == "" && steps.who.isRole
   ? "セッションが行った操作は不明です。ロールに対する操作" : "実行された変更"}: ${listed(steps.did.changes, "記録なし")}。
-finish-2.message: ${steps.who.arn} のセッションと他の認証情報はまだ使えます。
-finish-3.message: 'まだ成功している呼び出しがあります: ${steps.later.succeeded.orValue([]).join('', '')}。'
-unwatched.message: >-
-  ${steps.who.arn} の${vars.denyAll ? "セッションは新規も含めてすべて" : "既存セッションは"}拒否されますが、ロール全体の呼び出しは監視していません。
-  漏えい経路を塞ぎ、新しいセッション・引き受けたロール・作成した認証情報を証跡のログで確認してください。
-unsure.message: >-
-  ${steps.who.arn} ${params.key} は遮断しましたが、別のアクセス手段が残っている可能性があります。
-  アクセス手段を得る操作: ${listed(vars.otherAccess, "なし")}。
-  履歴を読み切れなかったリージョン: ${listed(vars.unread, "なし")}。
-  該当するロールとユーザーを特定し、それぞれ封じ込めてください。
-  アカウント全体が侵害された場合は、対応者のロール以外をすべて拒否する SCP を管理アカウントから適用してください。
-finish-4.message: >-
-  ${steps.who.arn} ${params.key} を封じ込めました。
-  漏えい経路を塞ぎ、操作を全リージョンで確認して、作成されたものを除去してください。確認できた変更: ${listed(steps.did.changes, "なし")}。
-  参照したのは ${params.region == "" ? target.region : params.region} と us-east-1 だけです。
+finish-2.message: 封じ込めは未完了です。${steps.who.arn} のセッションと他の認証情報はまだ使えます。denyAll=true で再実行してください。
+finish-3.message: '封じ込めは未完了です。まだ成功している呼び出しがあります: ${steps.later.succeeded.orValue([]).join('', '')}。denyAll=true で再実行するか、SCP で拒否してください。'
+unwatched.message: '${steps.who.arn} の${vars.denyAll ? "セッションは新規も含めてすべて" : "既存セッションは"}拒否されますが、ロール全体の呼び出しは監視していないため、封じ込めは未完了として扱ってください。 漏えい経路を塞ぎ、新しいセッション・引き受けたロール・作成した認証情報を証跡のログで確認してください。'
+unsure.message: '${steps.who.arn} ${params.key} は遮断しましたが、封じ込めは未完了です。別のアクセス手段が残っている可能性があります。 アクセス手段を得る操作: ${listed(vars.otherAccess, "なし")}。 履歴を読み切れなかったリージョン: ${listed(vars.unread, "なし")}。 該当するロールとユーザーを特定し、それぞれ封じ込めてください。 アカウント全体が侵害された場合は、対応者のロール以外をすべて拒否する SCP を管理アカウントから適用してください。'
+finish-4.message: '${steps.who.arn} ${params.key} を封じ込めました。CloudTrail（反映は数分遅れます）では、${params.watch} の間に成功した呼び出しはありません。 漏えい経路を塞ぎ、操作を全リージョンで確認して、作成されたものを除去してください。確認できた変更: ${listed(steps.did.changes, "なし")}。 参照したのは ${params.region == "" ? target.region : params.region} と us-east-1 だけです。データイベントは参照していません。'
+inactive.status: 'キーの状態: ${listed(result.accessKeyMetadata.filter(k, k.accessKeyId == params.key).map(k, k.status), "-")}'

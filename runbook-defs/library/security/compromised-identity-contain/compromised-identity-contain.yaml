@@ -106,9 +106,10 @@ verify:
     action: aws.call
     with: { service: iam, operation: ListAccessKeys, params: { userName: "${steps.who.name}" } }
     until: '!result.accessKeyMetadata.exists(k, k.accessKeyId == params.key && k.status == "Active")'
+    status: the key is ${listed(result.accessKeyMetadata.filter(k, k.accessKeyId == params.key).map(k, k.status), "-")}
     within: 5m
   - when: vars.denyAll && state.deny != "done"
-    finish: { outcome: handed-over, message: "The sessions and other credentials of ${steps.who.arn} still work." }
+    finish: { outcome: handed-over, message: "NOT contained: the sessions and other credentials of ${steps.who.arn} still work. Start again with denyAll=true." }
   - { id: denied, when: vars.denyAll || vars.revoke, run: identity-denied, with: { arn: "${steps.who.arn}" } }
   - wait: ${params.watch}
   - id: later                             # IAM needs a moment to reach all regions
@@ -117,18 +118,17 @@ verify:
     with: { key: "${vars.denyAll && !steps.who.isRole ? '' : params.key}", arn: "${steps.who.arn}",
             since: "${min([vars.contained + duration('1m'), vars.contained + params.watch])}", region: "${params.region}" }
   - when: size(steps.later.succeeded.orValue([])) > 0
-    finish: { outcome: handed-over, message: "Calls still succeed: ${steps.later.succeeded.orValue([]).join(', ')}." }
+    finish: { outcome: handed-over, message: "NOT contained. Calls still succeed: ${steps.later.succeeded.orValue([]).join(', ')}. Start again with denyAll=true, or deny it with an SCP." }
   - id: unwatched
     when: steps.who.isRole
     finish:
       outcome: handed-over
       message: >-
-        ${vars.denyAll ? "All sessions, old and new," : "The old sessions"} of ${steps.who.arn} are denied, but the role as a whole was
+        ${vars.denyAll ? "All sessions, old and new," : "The old sessions"} of ${steps.who.arn} are denied, but treat it as NOT contained: the role as a whole was
         not watched. Close the leak, and search the trail's logs for new sessions, for roles that it assumed and for credentials that it made.
   - id: meanwhile                         # it still worked before the approval, and CloudTrail shows calls late
     run: identity-activity
-    with: { key: "${vars.denyAll ? '' : params.key}", arn: "${steps.who.arn}", region: "${params.region}",
-            since: "${run.started - duration('1h')}" }
+    with: { key: "${vars.denyAll ? '' : params.key}", arn: "${steps.who.arn}", region: "${params.region}", since: "${run.started - duration('1h')}" }
   - set:
       otherAccess: >-
         distinct(steps.did.otherAccess + steps.meanwhile.otherAccess + steps.meanwhile.succeeded
@@ -140,11 +140,11 @@ verify:
     finish:
       outcome: handed-over
       message: >-
-        ${steps.who.arn} ${params.key} is blocked, but other access may remain. Calls that give access:
+        ${steps.who.arn} ${params.key} is blocked but NOT contained: other access may remain. Calls that give access:
         ${listed(vars.otherAccess, "none")}. Regions not fully read: ${listed(vars.unread, "none")}. Find those roles and users, and contain each.
         If the whole account is lost, attach from the management account an SCP that denies all but your responders' roles.
   - finish:
       outcome: done
       message: >-
-        ${steps.who.arn} ${params.key} is contained. Close the leak, review what it did in all regions, and remove what it made. Changes seen:
-        ${listed(steps.did.changes, "none")}. Only ${params.region == "" ? target.region : params.region} and us-east-1 were read.
+        ${steps.who.arn} ${params.key} is contained: CloudTrail, which lags by minutes, shows no successful call in ${params.watch}. Close the leak, review what it did in all regions, and remove what it made. Changes seen:
+        ${listed(steps.did.changes, "none")}. Only ${params.region == "" ? target.region : params.region} and us-east-1 were read, and no data events.

@@ -17,4 +17,5 @@ steps:
             contextKeyValues: ["${string(timestamp(int(run.started) - 60))}"]
     keep: { decisions: "distinct(result.evaluationResults.map(r, r.evalDecision))" }
     until: result.decisions == ["explicitDeny"]
+    status: 'decisions of IAM''s policy simulator: ${listed(result.decisions, "none")}'
     within: 5m

@@ -8,7 +8,8 @@ given:
     pods: { items: [{ namespace: shop }] }
     member: { autoScalingInstances: [{ autoScalingGroupName: workers }] }
     protection: {}
-    alone: {}
+    alone: { networkInterfaces: [{ subnetId: subnet-1, groups: [{ groupName: tasuki-isolation-i }] }] }
+    acls: { networkAcls: [{ networkAclId: acl-1 }] }
   responders: [{ at: contain, by: hanako, approve: true }, { at: contain, by: taro, approve: true }]
 cases:
   - name: diagnose says what an intruder has
@@ -17,8 +18,15 @@ cases:
     expect: { outcome: done, ran: [], message: "namespaces: shop" }
   - name: disks and memory are saved before the network is cut
     params: { node: n1, memory: true }
-    more-responders: [{ at: capture, by: hanako, answer: { proof: SEC-12 } }]
+    more-responders: [{ at: capture, by: hanako, answer: { proof: SEC-12 } }, { at: connections/ended, by: hanako, answer: { silent: true } }]
     expect: { outcome: done, ran: [cordon, keep, disks, detach, capture, isolate] }
+  - name: it is not called contained while its traffic goes on
+    more-responders: [{ at: connections/ended, by: hanako, answer: { silent: false } }]
+    expect: { outcome: handed-over, message: "NOT contained: connections through a NAT gateway or similar may go on. Deny their peers (aws ec2 create-network-acl-entry --network-acl-id acl-1 " }
+  - name: nor if nobody has checked
+    answers: { acls: { error: denied } }
+    more-responders: [{ at: connections/ended, silent: true }]
+    expect: { outcome: handed-over, message: NOT contained }
   - name: an undo opens the network only when a responder orders it
     answers: { alone: { error: denied } }
     more-responders:

@@ -4,7 +4,8 @@ category: security
 owner: "@platform-sre"
 summary: >-
   After approval, cordons the node, protects its instance from termination, snapshots its volumes, detaches it from its Auto
-  Scaling group (which starts another) and cuts it off from the network. The instance keeps running for forensics. Its pods
+  Scaling group (which starts another) and cuts it off from the network. Open connections through a NAT gateway and similar
+  services go on, so it then asks a responder to end them with a network ACL. The instance keeps running for forensics. Its pods
   are not drained; Kubernetes starts them elsewhere after about five minutes, from the same images. An undo reopens the
   network only when a responder orders it. Memory capture, the node's IAM role, pods with their own security groups, and
   terminating the instance need manual work. AWS can still reclaim a Spot instance.
@@ -71,6 +72,7 @@ act:
       Cut ${steps.it.node} (${vars.id}) off from the network? Its ${counted(steps.pods.count, "pod stops", "pods stop")} serving, whatever
       their disruption budgets say, and their volumes stay attached to it. It leaves its Auto Scaling group for good. Snapshots are locked
       for ${counted(params.lockDays, "day")}. If "memory" was given, the network stays open until the memory has been captured.
+      Open connections through a NAT gateway, a Network Load Balancer or PrivateLink do NOT end; you are then asked to deny them in a network ACL.
     lock: node/${steps.it.node}
     guards: [nodes-mostly-ready]
     steps:
@@ -106,7 +108,7 @@ act:
         with: { text: "Capture the memory of ${vars.id} now. The network is cut when you are done.", who: ["@owner"], proof: true }
         undo: { none: The capture stays as evidence. }
       - id: isolate
-        title: Cut the instance off, and end its connections
+        title: Cut the instance off, and end its direct connections
         action: aws.ec2.isolate-instance
         with: { instanceId: "${vars.id}", cutConnections: true }
 
@@ -116,13 +118,18 @@ verify:
     action: aws.call
     with: { service: ec2, operation: DescribeNetworkInterfaces,
             params: { filters: [{ name: attachment.instance-id, values: ["${vars.id}"] }] } }
-    keep: { open: 'size(result.networkInterfaces.filter(n, n.groups.exists(g, !g.groupName.startsWith("tasuki-isolation-"))))' }
+    keep:
+      open: size(result.networkInterfaces.filter(n, n.groups.exists(g, !g.groupName.startsWith("tasuki-isolation-"))))
+      subnets: distinct(result.networkInterfaces.map(n, n.subnetId))
     until: result.open == 0
+    status: 'interfaces with another security group: ${result.open}'
     every: 5s
     within: 5m
+  - { id: connections, run: forensic-connections, with: { instance: "${vars.id}", subnets: "${steps.alone.subnets}" } }
   - id: contained
     finish:
       outcome: done
       message: >-
-        ${vars.id} is isolated, and will turn NotReady: approve no node-replace for it. Its credentials still work elsewhere: use
+        ${vars.id} is isolated, and a responder has checked that its traffic has stopped.
+        It will turn NotReady: approve no node-replace for it. Its credentials still work elsewhere: use
         compromised-identity-contain for its role, and rotate the Secrets of its pods in ${listed(steps.pods.namespaces, "no namespace")}.

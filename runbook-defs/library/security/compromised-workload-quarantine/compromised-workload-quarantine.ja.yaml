@@ -1,12 +1,6 @@
 texts: ja
 title: 侵害が疑われる Pod の隔離
-summary: >-
-  マニフェストとログを保全し（evidence.folder が必要）、承認後に Pod の全ラベルを外して全拒否の
-  NetworkPolicy を適用し、検知された Pod のノードを cordon します。この状態は残り、Pod
-  は調査用に動かし続けます。 Deployment は同じイメージで代わりの Pod を起動しますが、StatefulSet
-  は起動できません。
-  メモリの取得、遮断の実効性の確認、認証情報の失効、ノードの隔離、イメージの禁止、Pod
-  の削除は手作業で対応します。
+summary: マニフェストとログを保全し（evidence.folder が必要）、承認後に Pod の全ラベルを外して全拒否の NetworkPolicy を適用し、検知された Pod のノードを cordon します。この状態は残り、Pod は調査用に動かし続けます。 Deployment は同じイメージで代わりの Pod を起動しますが、StatefulSet は起動できません。 ネットワークがポリシーを適用すると分かり、担当者がテストした場合を除き、「封じ込めは未完了」で終了します。メモリの取得、認証情報の失効、ノードの隔離、イメージの禁止、Pod の削除は手作業で対応します。
 symptoms.1: コンテナ内でシェルが起動された
 symptoms.2: Pod で暗号資産のマイニング
 symptoms.3: リバースシェル
@@ -22,26 +16,15 @@ peers.title: 同じ範囲の Pod を確認
 hunt.title: 同じイメージの稼働場所を確認
 notSystem.message: ${params.namespace} の Pod はクラスターの動作に必要です。代わりにノード ${steps.pod.nodeName} を compromised-node-isolate で隔離してください。
 few.message: ${size(vars.pods)} 個の Pod が該当しますが、1 回の上限は 20 個です。scope を絞ってください。
-finding.message: >-
-  ${params.pod} は ${steps.pod.nodeName} 上で動いています。Secret: ${listed(steps.reach.secrets, "なし")}。ロール: ${steps.reach.rolesInWords.ja}。
-  同じイメージが動く Namespace: ${listed(steps.hunt.places.orValue("参照できません"), "なし")}。隔離の抜け道: ${steps.reach.gapsInWords.ja}。
-  実行すると Pod ${size(vars.pods)} 個を隔離し（残る Ready は ${vars.left} 個）、ノードを cordon します。
-  管理者の kubectl exec でないか、監査ログを確認してください。
+finding.message: '${params.pod} は ${steps.pod.nodeName} 上で動いています。Secret: ${listed(steps.reach.secrets, "なし")}。ロール: ${steps.reach.rolesInWords.ja}。 同じイメージが動く Namespace: ${listed(steps.hunt.places.orValue("参照できません"), "なし")}。隔離の抜け道: ${listed(vars.gaps.ja, "既知のものはなし")}。 実行すると Pod ${size(vars.pods)} 個を隔離し（残る Ready は ${vars.left} 個）、ノードを cordon します。 管理者の kubectl exec でないか、監査ログを確認してください。'
 proof.title: ログ、マニフェスト、イベントを保全
 sealed.evidence: 隔離前の ${params.pod}
-contain.gate: >-
-  ${vars.pods.join(", ")} を隔離しますか？ 残る Ready な Pod は ${vars.left} 個です。隔離の抜け道:
-  ${steps.reach.gapsInWords.ja}。ノード ${steps.pod.nodeName} も cordon し、そのまま残します。管理者の作業だった場合は却下してください。
+contain.gate: '${vars.pods.join(", ")} を隔離しますか？ 残る Ready な Pod は ${vars.left} 個です。隔離の抜け道: ${listed(vars.gaps.ja, "既知のものはなし")}。ノード ${steps.pod.nodeName} も cordon し、そのまま残します。管理者の作業だった場合は却下してください。'
 cordon.title: ノードへの新しい Pod の配置を停止
 quarantine.title: Pod を隔離
 held.title: Pod に隔離ラベルが付いたことを確認
-open.message: >-
-  Pod を隔離しましたが、封じ込めは未完了です: ${steps.reach.gapsInWords.ja}。${steps.pod.nodeName}
-  を compromised-node-isolate で隔離するか、該当ポリシーの対象を絞ってください。その後 Secret （${listed(steps.reach.secrets, "なし")}）
-  をローテーションし、ロール（${steps.reach.rolesInWords.ja}） を封じ込めてください。
-contained.message: >-
-  Pod に ${steps.quarantine.policy} を適用し、${steps.pod.nodeName} を cordon しました。確立済みの接続は残ることがあるため、通信の停止を確認してください。
-  Secret（${listed(steps.reach.secrets, "なし")}）は leaked-secret-rotate でローテーションし、ロール（${steps.reach.rolesInWords.ja}）は
-  compromised-identity-contain か kubernetes-access-revoke で封じ込めてください。安全なイメージをリリースし、古いイメージはアドミッションポリシーで禁止してください。
-  Pod のメモリを取得し、Pod の削除は調査の完了後に行ってください。
+open.message: 'Pod を隔離しましたが、封じ込めは未完了です: ${vars.gaps.ja}。これらの抜け道を塞いで Pod の通信をテストするか、${steps.pod.nodeName} を compromised-node-isolate で隔離してください。その後 Secret（${listed(steps.reach.secrets, "なし")}）をローテーションし、ロール（${steps.reach.rolesInWords.ja}）を封じ込めてください。'
+contained.message: Pod に ${steps.quarantine.policy} を適用し、${steps.pod.nodeName} を cordon しました。${params.pod} が通信できないことは担当者がテスト済みです。 Secret（${listed(steps.reach.secrets, "なし")}）は leaked-secret-rotate でローテーションし、ロール（${steps.reach.rolesInWords.ja}）は compromised-identity-contain か kubernetes-access-revoke で封じ込めてください。安全なイメージをリリースし、古いイメージはアドミッションポリシーで禁止してください。 Pod のメモリを取得し、Pod の削除は調査の完了後に行ってください。
 contain.title: ノードを cordon して Pod を隔離
+held.status: '隔離ラベルの付いた Pod: ${listed(result.items.map(p, p.name), "なし")}'
+network.title: ネットワークがポリシーを適用するかを確認

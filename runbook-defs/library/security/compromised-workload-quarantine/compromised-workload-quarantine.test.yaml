@@ -10,6 +10,8 @@ given:
         volumes: [{ secret: { secretName: tls } }]
         containers: [{ env: [{ name: A }, { valueFrom: { secretKeyRef: { name: db } } }] }]
     policies: { items: [{ metadata: { name: deny-all }, spec: { podSelector: {} } }] }
+    agents: { items: [{ name: kube-proxy, readyReplicas: 3 }, { name: calico-node, readyReplicas: 3 }] }
+    vpcCni: { error: not-found }
     irsa: {}
     podIdentity: { error: denied }
     roles: { items: [{ role: Role/edit, subjects: [ServiceAccount/shop/api] }, { role: Role/other }] }
@@ -52,6 +54,7 @@ cases:
     params: { scope: image, pager: csirt }
     responders:
       - { at: contain, by: hanako, approve: true }
+      - { at: test/tested, by: hanako, answer: { blocked: true } }
     expect:
       outcome: done
       ran: [cordon, quarantine, tell/say, tell/page]
@@ -67,6 +70,49 @@ cases:
       outcome: handed-over
       message: "NOT contained: it shares the node's network, it is privileged, NetworkPolicy/dns still lets traffic through"
       inputs: { quarantine: { pods: [api-1] } }
+
+  - name: a network that is not known to enforce policies contains nothing
+    answers:
+      agents: { items: [{ name: kube-proxy, readyReplicas: 3 }, { name: cilium }] }
+    responders:
+      - { at: contain, by: hanako, approve: true }
+    expect: { outcome: handed-over, message: "NOT contained: NetworkPolicies are not known to be enforced" }
+
+  - name: a network that cannot be read is not taken to enforce them
+    answers:
+      agents: { error: denied }
+      vpcCni: { error: denied }
+    responders:
+      - { at: contain, by: hanako, approve: true }
+    expect: { outcome: handed-over, message: "NOT contained: NetworkPolicies are not known to be enforced" }
+
+  - name: the VPC CNI as EKS installs it contains nothing
+    answers:
+      agents: {}
+      vpcCni: { spec: { template: { spec: { containers: [{ name: aws-node }, { name: aws-eks-nodeagent, args: [--enable-network-policy=false] }] } } } }
+    responders:
+      - { at: contain, by: hanako, approve: true }
+    expect: { outcome: handed-over, message: "NOT contained: the VPC CNI enforces no NetworkPolicy" }
+
+  - name: with policies switched on, the VPC CNI may ignore a pod without an owner
+    answers:
+      agents: {}
+      vpcCni: { spec: { template: { spec: { containers: [{ name: aws-node }, { name: aws-eks-nodeagent, args: [--enable-network-policy=true] }] } } } }
+    responders:
+      - { at: contain, by: hanako, approve: true }
+    expect: { outcome: handed-over, message: "NOT contained: the policy is not known to be enforced" }
+
+  - name: the test finds a connection
+    responders:
+      - { at: contain, by: hanako, approve: true }
+      - { at: test/tested, by: hanako, answer: { blocked: false } }
+    expect: { outcome: handed-over, message: "NOT contained: the test found a connection" }
+
+  - name: nobody tests it
+    responders:
+      - { at: contain, by: hanako, approve: true }
+      - { at: test/tested, silent: true }
+    expect: { outcome: handed-over, message: "NOT contained: nobody has tested it" }
 
   - name: an undo releases the pods only on a further order
     answers:

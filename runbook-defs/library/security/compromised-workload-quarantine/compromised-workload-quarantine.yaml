@@ -5,9 +5,9 @@ owner: "@platform-sre"
 summary: >-
   Saves manifests and logs as evidence (in evidence.folder). After approval, it removes all labels from the pods,
   applies a NetworkPolicy that allows nothing, and cordons the reported pod's node. These changes stay, and the pods
-  keep running for forensics. A Deployment starts new pods from the same image; a StatefulSet cannot. You must capture
-  memory, test that the network enforces the policy, revoke credentials, isolate the node, block the image and delete
-  the pods yourself.
+  keep running for forensics. A Deployment starts new pods from the same image; a StatefulSet cannot. The run ends with
+  "NOT contained" unless the network is known to enforce the policy and a responder has tested it. You must capture memory,
+  revoke credentials, isolate the node, block the image and delete the pods yourself.
 symptoms: [shell in a container, crypto miner in a pod, reverse shell, container escape, pod is compromised]
 target: cluster
 max-duration: 8h
@@ -40,10 +40,9 @@ triggers:
 
 preflight:
   - { id: pod, action: kubernetes.get, with: { kind: Pod, namespace: "${params.namespace}", name: "${params.pod}" } }
-  - id: reach
-    title: What can an intruder reach from it?
-    run: pod-exposure
-    with: { namespace: "${params.namespace}", pod: "${params.pod}", account: "${steps.pod.serviceAccount}", escaped: "${params.escaped}" }
+  - { id: reach, title: "What can an intruder reach from it?", run: pod-exposure,
+      with: { namespace: "${params.namespace}", pod: "${params.pod}", account: "${steps.pod.serviceAccount}", escaped: "${params.escaped}" } }
+  - { id: network, title: "Does the network enforce policies?", run: policy-enforcement }
   - id: peers
     title: Which other pods are in scope?
     action: kubernetes.list
@@ -66,6 +65,9 @@ decide:
   - set:
       pods: distinct([params.pod] + steps.peers.chosen)
       label: '"pod-" + steps.pod.uid.split("-")[0]'
+      gaps: >-
+        {"en": [steps.network.gap.en, size(steps.reach.gaps) > 0 ? steps.reach.gapsInWords.en : ""].filter(g, g != "").join("; "),
+        "ja": [steps.network.gap.ja, size(steps.reach.gaps) > 0 ? steps.reach.gapsInWords.ja : ""].filter(g, g != "").join("、")}
   - set: { left: "size(steps.peers.serving.filter(name, !(name in vars.pods)))" }
   - id: notSystem
     assert: '!params.namespace.matches("^(kube-.*|tasuki|istio-system|linkerd|karpenter|amazon-guardduty|falco)$")'
@@ -80,7 +82,7 @@ decide:
       message: >-
         ${params.pod} runs on ${steps.pod.nodeName}. Its Secrets: ${listed(steps.reach.secrets, "none")}. Its roles:
         ${steps.reach.rolesInWords.en}. Namespaces with its images: ${listed(steps.hunt.places.orValue("could not be read"), "none")}. Ways
-        around a quarantine: ${steps.reach.gapsInWords.en}. It would quarantine ${size(vars.pods)} of the pods, leaving ${vars.left} Ready,
+        around a quarantine: ${listed(vars.gaps.en, "none known")}. It would quarantine ${size(vars.pods)} of the pods, leaving ${vars.left} Ready,
         and cordon the node. Check the audit log: was this an administrator's kubectl exec?
 
 protect:
@@ -100,7 +102,7 @@ act:
   - id: contain
     title: Cordon the node and quarantine the pods
     gate: >-
-      Quarantine ${vars.pods.join(", ")}? Ready pods left to serve: ${vars.left}. Ways around it: ${steps.reach.gapsInWords.en}.
+      Quarantine ${vars.pods.join(", ")}? Ready pods left to serve: ${vars.left}. Ways around it: ${listed(vars.gaps.en, "none known")}.
       The node ${steps.pod.nodeName} is cordoned too, and stays so. Deny if this was an administrator's work.
     steps:
       - id: cordon                        # first, so that no replacement starts beside the intruder
@@ -119,26 +121,29 @@ verify:
     action: kubernetes.list
     with: { kind: Pod, namespace: "${params.namespace}", selector: "tasuki.dev/quarantine=${vars.label}" }
     until: vars.pods.all(name, name in steps.quarantine.gone || result.items.exists(p, p.name == name))
+    status: 'pods with the mark: ${listed(result.items.map(p, p.name), "none")}'
     every: 5s
     within: 2m
   - id: tell
     run: say-and-page
     with:
-      text: ${params.namespace}/${params.pod} is in quarantine. Its credentials are still valid. See ${run.id}.
-      ja: ${params.namespace}/${params.pod} を隔離しました。認証情報はまだ有効です。${run.id} を確認してください。
+      text: ${params.namespace}/${params.pod} is in quarantine, but not known to be contained. Its credentials are still valid. See ${run.id}.
+      ja: ${params.namespace}/${params.pod} を隔離しましたが、封じ込めは未確認です。認証情報はまだ有効です。${run.id} を確認してください。
       pager: ${params.pager}
   - id: open
-    when: size(steps.reach.gaps) > 0
+    when: vars.gaps.en != ""
     finish:
       outcome: handed-over
       message: >-
-        The pods are in quarantine but NOT contained: ${steps.reach.gapsInWords.en}. Isolate ${steps.pod.nodeName} with compromised-node-isolate, or narrow those
-        policies. Then rotate the Secrets (${listed(steps.reach.secrets, "none")}) and contain the roles (${steps.reach.rolesInWords.en}).
+        The pods are in quarantine but NOT contained: ${vars.gaps.en}. Unless you close those gaps and test the pods' connections, isolate ${steps.pod.nodeName}
+        with compromised-node-isolate. Then rotate the Secrets (${listed(steps.reach.secrets, "none")}) and contain the roles (${steps.reach.rolesInWords.en}).
+  - { id: test, run: quarantine-test,
+      with: { namespace: "${params.namespace}", pod: "${params.pod}", node: "${steps.pod.nodeName}", secrets: "${steps.reach.secrets}" } }
   - id: contained
     finish:
       outcome: done
       message: >-
-        The pods are under ${steps.quarantine.policy}, and ${steps.pod.nodeName} is cordoned. Check that their traffic has stopped: open
-        connections may continue. Rotate the Secrets (${listed(steps.reach.secrets, "none")}) with leaked-secret-rotate, and contain the
+        The pods are under ${steps.quarantine.policy}, a responder has tested that ${params.pod} has no connections, and
+        ${steps.pod.nodeName} is cordoned. Rotate the Secrets (${listed(steps.reach.secrets, "none")}) with leaked-secret-rotate, and contain the
         roles (${steps.reach.rolesInWords.en}) with compromised-identity-contain or kubernetes-access-revoke. Release a clean image and
         block the old one in your admission policy. Capture the pods' memory, and delete them only when forensics is done.

@@ -35,7 +35,4 @@ reported.text: >-
 reported.fields.proof: 確認できるチケットか URL
 reported.checklist.0: 各報告を提出したか、理由を付けて不要と判断した
 reported.checklist.1: 本人と契約先への通知方法を決めた
-finish-2.message: >-
-  ${params.name} は非公開です。
-  ${steps.contents.by} の判断は「${steps.contents.basis}」です。
-  ${steps.contents.japan ? "確報の期限は " + lastDay(vars.known, 30, "Asia/Tokyo") + "（日本時間。不正目的の場合は " + lastDay(vars.known, 60, "Asia/Tokyo") + "）で、この実行からは通知しません" : ""}
+finish-2.message: '${params.name} は、AWS の設定上は非公開です。匿名のリクエスト、ほかのアカウントや CloudFront 経由のアクセス、コピーの有無は未確認です。 ${steps.contents.by} の判断は「${steps.contents.basis}」です。 ${steps.contents.japan ? "確報の期限は " + lastDay(vars.known, 30, "Asia/Tokyo") + "（日本時間。不正目的の場合は " + lastDay(vars.known, 60, "Asia/Tokyo") + "）で、この実行からは通知しません" : ""}'

@@ -104,6 +104,7 @@ steps:
   - finish:
       outcome: done
       message: >-
-        ${params.name} is not public. ${steps.contents.by} says: ${steps.contents.basis}
-        ${steps.contents.japan ? "The final report in Japan is due by " + lastDay(vars.known, 30, "Asia/Tokyo")
-        + " (Japan time), or by " + lastDay(vars.known, 60, "Asia/Tokyo") + " after an attack. This run does not remind you." : ""}
+        ${params.name} is not public, as AWS reports its settings. Not verified: an anonymous request, access by other accounts or through
+        CloudFront, and copies. ${steps.contents.by} says: ${steps.contents.basis} ${steps.contents.japan ? "The final report in Japan is
+        due by " + lastDay(vars.known, 30, "Asia/Tokyo") + " (Japan time), or by " + lastDay(vars.known, 60, "Asia/Tokyo") + " after an
+        attack. This run does not remind you." : ""}

@@ -11,3 +11,7 @@ database.title: RDS スナップショットを非公開に変更
 database.undo: 再公開は担当者だけが行います。
 aurora.title: クラスタースナップショットを非公開に変更
 aurora.undo: 再公開は担当者だけが行います。
+bucketClosed.status: '${result.publicAccessBlockConfiguration.ignorePublicAcls && result.publicAccessBlockConfiguration.restrictPublicBuckets ? "パブリックアクセスはブロックされています" : "パブリックアクセスはまだブロックされていません"}'
+volumeClosed.status: '${result.createVolumePermissions.exists(p, p.group == "all") ? "まだ公開されています" : "公開は解除されました"}'
+databaseClosed.status: '${result.dbSnapshotAttributesResult.dbSnapshotAttributes.exists(a, "all" in a.attributeValues) ? "まだ公開されています" : "公開は解除されました"}'
+auroraClosed.status: '${result.dbClusterSnapshotAttributesResult.dbClusterSnapshotAttributes.exists(a, "all" in a.attributeValues) ? "まだ公開されています" : "公開は解除されました"}'

@@ -19,6 +19,9 @@ steps:
         with: { service: s3, operation: GetPublicAccessBlock, region: "${params.region}",
                 params: { bucket: "${params.name}" } }
         until: result.publicAccessBlockConfiguration.ignorePublicAcls && result.publicAccessBlockConfiguration.restrictPublicBuckets
+        status: >-
+          ${result.publicAccessBlockConfiguration.ignorePublicAcls && result.publicAccessBlockConfiguration.restrictPublicBuckets ? "public
+          access is blocked" : "public access is NOT blocked"}
         within: 5m
   - when: params.kind == "ebs-snapshot"
     steps:
@@ -33,6 +36,7 @@ steps:
         with: { service: ec2, operation: DescribeSnapshotAttribute, region: "${params.region}",
                 params: { snapshotId: "${params.name}", attribute: createVolumePermission } }
         until: result.createVolumePermissions.all(p, p.group != "all")
+        status: '${result.createVolumePermissions.exists(p, p.group == "all") ? "public access is still allowed" : "public access is removed"}'
         within: 5m
   - when: params.kind == "db-snapshot"
     steps:
@@ -47,6 +51,9 @@ steps:
         with: { service: rds, operation: DescribeDBSnapshotAttributes, region: "${params.region}",
                 params: { dbSnapshotIdentifier: "${params.name}" } }
         until: result.dbSnapshotAttributesResult.dbSnapshotAttributes.all(a, !("all" in a.attributeValues))
+        status: >-
+          ${result.dbSnapshotAttributesResult.dbSnapshotAttributes.exists(a, "all" in a.attributeValues) ? "public access is still allowed"
+          : "public access is removed"}
         within: 5m
   - when: params.kind == "cluster-snapshot"
     steps:
@@ -61,4 +68,7 @@ steps:
         with: { service: rds, operation: DescribeDBClusterSnapshotAttributes, region: "${params.region}",
                 params: { dbClusterSnapshotIdentifier: "${params.name}" } }
         until: result.dbClusterSnapshotAttributesResult.dbClusterSnapshotAttributes.all(a, !("all" in a.attributeValues))
+        status: >-
+          ${result.dbClusterSnapshotAttributesResult.dbClusterSnapshotAttributes.exists(a, "all" in a.attributeValues) ? "public access is
+          still allowed" : "public access is removed"}
         within: 5m

@@ -31,4 +31,6 @@ inCluster.title: ClusterRoleBinding ${binding.name} を削除
 inCluster.undo: Tasuki はロールを付与できません。保全した内容から手動で再作成します。
 gone.title: ClusterRoleBinding が再作成されないことを確認
 open.message: ${vars.who} の封じ込めは未完了です。${vars.still.join('、')} が残っています。手作業で編集してください。
-revoked.message: 権限を取り消しました。${vars.who} の所属グループ、トークン、作成したものを確認してください。
+revoked.message: 権限を取り消し、バインディングが再作成されていないことを確認しました。${vars.who} による実際のリクエスト、開いたままのセッション、作成されたものは未確認です。
+gone.status: '再作成されたバインディング: ${listed(result.back, "なし")}'
+groupsUnknown.message: バインディングは取り消しましたが、${vars.who} がグループに所属している間は封じ込めは未完了です。Tasuki は所属グループを参照できません。aws-auth、アクセスエントリ、または ID プロバイダーから削除してください。

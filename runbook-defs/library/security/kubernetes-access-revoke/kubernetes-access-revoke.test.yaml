@@ -14,6 +14,8 @@ given:
     gone: {}
     after/local: {}
     after/global: {}
+    inNamespaces: {}
+    everywhere: { items: [{ name: "system:discovery", role: "ClusterRole/system:discovery", subjects: ["Group/system:authenticated"] }] }
   responders: [{ at: revoke, by: hanako, approve: true }, { at: revoke, by: taro, approve: true }]
 cases:
   - name: GuardDuty names a user that reads secrets
@@ -40,6 +42,12 @@ cases:
       after/entry: {}
       after/global: { items: [{ name: readers, subjects: ["User/arn:aws:iam::111122223333:user/ci", User/aiko] }] }
     expect: { outcome: handed-over, message: "NOT contained. It still has readers" }
+  - name: a binding of all ServiceAccounts of its namespace still gives it access
+    answers: { everywhere: { items: [{ name: all, role: ClusterRole/edit, subjects: ["Group/system:serviceaccounts:shop"] }] } }
+    expect: { outcome: handed-over, message: "NOT contained. It still has all (ClusterRole/edit)" }
+  - name: a user whose groups cannot be read is not called contained
+    params: { user: mallory, binding: backdoor }
+    expect: { outcome: handed-over, message: mallory is NOT contained while it has groups }
   - name: a binding that the cluster needs stays even if it is named
     params: { user: "", binding: cluster-admin }
     responders: []

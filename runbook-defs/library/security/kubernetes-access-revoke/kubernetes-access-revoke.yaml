@@ -129,13 +129,20 @@ verify:
     with: { kind: ClusterRoleBinding, limit: 5000 }
     keep: { back: 'result.items.filter(b, steps.access.bindings.exists(old, old.space == "" && old.name == b.name)).map(b, b.name)' }
     until: size(result.back) == 0
+    status: 'bindings that are back: ${listed(result.back, "none")}'
     every: '${params.steady < duration("1m") ? duration("5s") : duration("30s")}'
     stable: ${params.steady}
     within: ${params.steady + duration("2m")}
   - { id: after, run: kubernetes-access-state, with: { user: "${params.user}", binding: "${params.binding}" } }
-  - set: { still: "steps.after.bindings.map(b, b.text) + steps.after.left + steps.after.policies.map(p, p.policyArn)" }
+  - { id: groups, when: '!(params.user in ["", "system:anonymous"])', run: kubernetes-access-groups, with: { user: "${params.user}" } }
+  - set: { still: "steps.after.bindings.map(b, b.text) + steps.after.left + steps.after.policies.map(p, p.policyArn) + steps.groups.bindings.orValue([])" }
   - id: open
     when: size(vars.still) > 0
     finish: { outcome: handed-over, message: "${vars.who} is NOT contained. It still has ${vars.still.join(', ')}. Edit those manually." }
+  - id: groupsUnknown
+    when: '!params.user.matches("^$|^system:(anonymous$|serviceaccount:)")'
+    finish:
+      outcome: handed-over
+      message: The bindings are revoked, but ${vars.who} is NOT contained while it has groups, which Tasuki cannot read. Remove it from aws-auth, its access entry or your identity provider.
   - id: revoked
-    finish: { outcome: done, message: "The permissions are revoked. Check the groups and tokens of ${vars.who}, and what it created." }
+    finish: { outcome: done, message: "The permissions are revoked, and no binding has come back. Not verified: a request by ${vars.who}, its open sessions, and what it created." }

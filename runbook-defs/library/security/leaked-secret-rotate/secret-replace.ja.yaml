@@ -17,3 +17,4 @@ rotate.undo: 漏えいした値には戻しません。
 byHand.text: ${params.secret} はローテーションが未設定です。発行元で新しい値を取得して保存してください。値はここに書かないでください。
 byHand.checklist.0: 新しい値を Secrets Manager に保存した
 after.title: 新しいバージョンが有効になるまで確認
+after.status: '${size(result.current) > 0 && result.current != steps.before.current ? "新しいバージョンが有効になりました" : "新しいバージョンはまだ有効になっていません"}'

@@ -62,4 +62,5 @@ steps:
             params: { secretId: "${params.secret}" } }
     keep: { current: 'result.versionIdsToStages.filter(id, "AWSCURRENT" in result.versionIdsToStages[id])' }
     until: size(result.current) > 0 && result.current != steps.before.current
+    status: '${size(result.current) > 0 && result.current != steps.before.current ? "another version is current" : "no new version is current yet"}'
     within: 15m

@@ -19,3 +19,5 @@ setGateway.title: Gateway を saved の spec に戻す
 gatewayBack.title: Gateway を実行前の spec に戻す
 gatewayOut.title: 復元した Gateway を削除
 gatewayStays.title: Gateway が元に戻されないことを確認
+policyStays.status: '${result.same ? "保存した spec と一致しています" : "保存した spec と異なります"}'
+gatewayStays.status: '${result.same ? "保存した spec と一致しています" : "保存した spec と異なります"}'

@@ -72,6 +72,7 @@ steps:
     with: { apiVersion: security.istio.io/v1, kind: AuthorizationPolicy, namespace: "${params.namespace}", name: "${vars.name}" }
     keep: { same: "result.?spec.orValue({}) == vars.spec" }
     until: result.same
+    status: '${result.same ? "it has the saved spec" : "it differs from the saved spec"}'
     every: 5s
     stable: 5s
     within: 2m
@@ -82,6 +83,7 @@ steps:
     with: { apiVersion: networking.istio.io/v1beta1, kind: Gateway, namespace: "${params.namespace}", name: "${vars.name}" }
     keep: { same: "result.?spec.orValue({}) == vars.spec" }
     until: result.same
+    status: '${result.same ? "it has the saved spec" : "it differs from the saved spec"}'
     every: 5s
     stable: 5s
     within: 2m

@@ -95,6 +95,7 @@ act:
         with: { apiVersion: networking.istio.io/v1, kind: DestinationRule, namespace: "${params.namespace}" }
         keep: { plain: 'result.items.exists(r, r.metadata.name in steps.it.conflicts && r.spec.trafficPolicy.tls.mode == "DISABLE")' }
         until: "!result.plain"
+        status: '${result.plain ? "a rule disables TLS again" : "no rule disables TLS"}'
         every: 5s
         stable: 10s
         within: 2m
@@ -105,4 +106,6 @@ act:
   - id: mended
     finish:
       outcome: done
-      message: ${params.namespace} requires mTLS, and no rule of it contradicts that. Try a request, and commit corrected rules to Git.
+      message: >-
+        ${params.namespace} requires mTLS, and no rule of it contradicts that. The traffic was NOT tested: try a request, and commit
+        corrected rules to Git.

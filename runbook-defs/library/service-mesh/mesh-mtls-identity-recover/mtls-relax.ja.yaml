@@ -11,3 +11,4 @@ open.undo: 最後に必ず元に戻します。
 work.text: ${params.namespace} は ${params.period} の間、平文を許可しています。呼び出し元にサイドカーが入ったら回答してください。その時点で元に戻します。
 close.title: 元のモードに戻す
 remove.title: この実行が作成したポリシーを削除
+opened.status: 'ポリシーのモード: ${listed(string(result.mode), "なし")}'

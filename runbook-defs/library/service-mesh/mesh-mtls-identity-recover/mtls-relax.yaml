@@ -25,6 +25,7 @@ steps:
                 name: '${params.policy == "" ? "tasuki-permissive" : params.policy}' }
         keep: { mode: 'result.?spec.?mtls.?mode.orValue("")' }
         until: result.mode == "PERMISSIVE"
+        status: 'mode of the policy: ${listed(string(result.mode), "none")}'
         within: 1m
         on-timeout: undo
       - id: work

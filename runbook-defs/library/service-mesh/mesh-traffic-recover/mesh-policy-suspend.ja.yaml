@@ -19,3 +19,4 @@ work.text: ${params.name} を ${params.period} の間停止しています。管
 unmark.title: ポリシーの適用を再開
 late.message: 回答がないまま ${params.name} の一時停止が終わりました。未修正なら、リクエストは再び失敗します。
 over.message: ${params.name} の一時停止は終わりました。リクエストは未確認です。エラーの有無を確認してください。
+marked.status: '${result.there ? "ポリシーはドライランになっています" : "ポリシーにドライランの指定がありません"}'

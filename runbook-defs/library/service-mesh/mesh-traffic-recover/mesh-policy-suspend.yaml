@@ -47,6 +47,7 @@ steps:
         with: { apiVersion: security.istio.io/v1, kind: AuthorizationPolicy, namespace: "${params.namespace}", name: "${params.name}" }
         keep: { there: 'result.?metadata.?annotations[?"istio.io/dry-run"].orValue("") == "true"' }
         until: result.there
+        status: '${result.there ? "the policy is marked as a dry run" : "the policy does not have the mark"}'
         within: 1m
         on-timeout: undo
       - id: work

@@ -17,3 +17,5 @@ parameters.errorRate: 失敗するリクエストの割合を返す PromQL
 baseline.title: 切り替え前のエラー率を確認（Prometheus にある場合）
 noWorse.title: エラー率の上昇が 1 ポイント以内であることを確認
 compared.message: Prometheus が応答しなくなりました。
+copes.status: ${listed(result.destinations.map(d, d.name + " は重み " + string(d.weight) + "・Ready " + string(d.ready) + " 個"), "ルートがありません")}
+noWorse.status: '${result.found ? string(double(int(result.value * 1000.0)) / 10.0) + " % のリクエストが失敗" : "Prometheus に値がありません"}'

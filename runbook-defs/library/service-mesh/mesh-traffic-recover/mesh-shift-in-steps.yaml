@@ -44,6 +44,9 @@ steps:
         until: >-
           result.destinations.map(d, d.weight) == steps.shift.weights
           && result.destinations.exists(d, d.name == params.to && d.ready >= params.pods)
+        status: >-
+          ${listed(result.destinations.map(d, d.name + " has weight " + string(d.weight) + " and " + string(d.ready) + " Ready pods"), "no
+          route")}
         every: '${params.hold < duration("1m") ? duration("5s") : duration("20s")}'
         stable: ${params.hold}
         within: ${params.hold + duration("5m")}
@@ -53,6 +56,7 @@ steps:
         action: prometheus.query
         with: { query: "${params.errorRate}" }
         until: result.found && result.value <= steps.baseline.value.orValue(0.0) + 0.01
+        status: '${result.found ? string(double(int(result.value * 1000.0)) / 10.0) + " % of requests fail" : "Prometheus has no value"}'
         within: 1m                        # then the run is held
         on-failure: continue              # otherwise no run could start without Prometheus
       - { id: compared, assert: state.noWorse != "failed", message: Prometheus stopped answering., on-failure: hold }

@@ -24,3 +24,5 @@ unused.title: PVC を使う Pod がないことを確認
 running.title: Pod が利用可能であることを確認
 check.text: ${params.claim} のデータは正しいですか？Pod はすでに稼働しており、最初の読み取りは低速です。正しくなければ、この実行を切り戻すと古いボリュームに戻ります。その場合、復元後の書き込みは失われます。
 mended.message: ${params.claim} を復元しました。不要になったら古いボリューム ${steps.old.volume} を削除してください。
+unused.status: 'この PVC を使っている Pod: ${listed(result.users, "なし")}'
+running.status: Pod ${result.desired} 個中 ${result.available} 個が利用可能

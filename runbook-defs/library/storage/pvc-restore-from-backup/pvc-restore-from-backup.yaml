@@ -107,6 +107,7 @@ act:
         with: { kind: Pod, namespace: "${params.namespace}", limit: 5000 }
         keep: { users: "result.items.filter(p, params.claim in p.claims).map(p, p.name)" }
         until: size(result.users) == 0
+        status: 'pods that have the claim: ${listed(result.users, "none")}'
         every: 5s
         within: 10m
       - id: swap
@@ -123,8 +124,12 @@ verify:
     title: The pods are available
     action: kubernetes.workload
     with: { namespace: "${params.namespace}", of: "${params.workload}" }
-    keep: { done: result.done }
+    keep:
+      done: result.done
+      available: result.available
+      desired: result.desired
     until: result.done
+    status: ${result.available} of ${result.desired} pods are available
     every: 10s
     within: 30m
   - id: check

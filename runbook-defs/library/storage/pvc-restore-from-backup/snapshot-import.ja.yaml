@@ -6,3 +6,4 @@ content.title: スナップショットを削除しない VolumeSnapshotContent 
 content.undo: スナップショットを指すだけのものです。
 named.title: VolumeSnapshot を作成
 named.undo: スナップショットを指すだけのものです。
+imported.status: '${result.ready ? "スナップショットは使用可能です" : "スナップショットはまだ使用可能になっていません"}'

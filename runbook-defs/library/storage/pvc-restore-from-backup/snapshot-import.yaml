@@ -28,5 +28,6 @@ steps:
     with: { apiVersion: snapshot.storage.k8s.io/v1, kind: VolumeSnapshot, namespace: "${params.namespace}", name: "${params.snapshot}" }
     keep: { ready: "result.?status.?readyToUse.orValue(false) == true" }
     until: result.ready
+    status: '${result.ready ? "the snapshot is ready to use" : "the snapshot controller has not marked it as ready to use"}'
     every: 5s
     within: 5m

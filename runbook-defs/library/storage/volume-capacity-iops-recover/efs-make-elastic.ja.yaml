@@ -10,3 +10,4 @@ finding.message: >-
 elastic.gate: ${params.id} を Elastic スループットに変更しますか？ 以降は読み書きの量に応じて課金されます。
 elastic.title: Elastic スループットに変更
 bursting.title: バーストスループットに復元
+switched.status: '状態とスループットモード: ${listed(result.fileSystems.map(f, f.lifeCycleState + " " + f.throughputMode), "なし")}'

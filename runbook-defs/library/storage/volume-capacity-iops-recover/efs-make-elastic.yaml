@@ -29,4 +29,5 @@ steps:
     action: aws.call
     with: { service: efs, operation: DescribeFileSystems, params: { fileSystemId: "${params.id}" } }
     until: result.fileSystems.exists(f, f.throughputMode == "elastic" && f.lifeCycleState == "available")
+    status: 'state and throughput mode: ${listed(result.fileSystems.map(f, f.lifeCycleState + " " + f.throughputMode), "none")}'
     within: 30m

@@ -125,6 +125,7 @@ steps:                                    # a false assert undoes and ends the r
         action: kubernetes.get
         with: { kind: PersistentVolumeClaim, namespace: "${vars.claim.namespace}", name: "${vars.claim.name}" }
         until: result.capacityBytes > vars.claim.capacityBytes && result.capacityBytes >= result.requestedBytes
+        status: the claim has ${result.capacityBytes / 1073741824}Gi of ${result.requestedBytes / 1073741824}Gi
         every: 5s
         within: 15m
       - { id: room, run: metric-stays-low, with: { query: "${steps.disk.query}", below: "${double(params.full)}", steady: 5s } }

@@ -20,3 +20,4 @@ modify.undo: EBS は数時間、次の変更を受け付けません。後で手
 faster.title: スナップショットを取得してボリュームを高速化
 modify.title: IOPS とスループットを引き上げ
 notGp2.message: ${params.id} は gp2 で、IOPS はサイズで決まります。gp3 に変更してください。停止は不要です。
+raised.status: 'ボリュームの性能: ${listed(result.volumes.map(v, string(v.iops) + " IOPS, " + string(v.throughput) + " MiB/s"), "-")}'

@@ -55,4 +55,5 @@ steps:
     action: aws.call
     with: { service: ec2, operation: DescribeVolumes, params: { volumeIds: ["${params.id}"] } }
     until: result.volumes.exists(v, v.iops >= vars.iops && v.throughput >= vars.throughput)
+    status: the volume has ${listed(result.volumes.map(v, string(v.iops) + " IOPS, " + string(v.throughput) + " MiB/s"), "-")}
     within: 30m

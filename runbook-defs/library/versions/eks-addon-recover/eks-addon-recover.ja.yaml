@@ -19,3 +19,4 @@ apply.title: ${params.addon} ${vars.wanted} を適用
 apply.gate: ${params.addon} ${vars.wanted} を適用しますか？現在は ${steps.it.version} で、全ノードの Pod が入れ替わる可能性があります。OVERWRITE の場合、クラスター内の手動変更は失われ、戻せません。
 back.title: アドオンを実行前のバージョンに戻す
 active.title: アドオンが ACTIVE で問題がないことを確認
+active.status: 'アドオンの状態: ${result.status}。問題: ${listed(result.issues, "なし")}'

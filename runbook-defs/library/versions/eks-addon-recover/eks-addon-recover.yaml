@@ -117,6 +117,10 @@ verify:
     title: The add-on is ACTIVE, and has no issue
     action: aws.call
     with: { service: eks, operation: DescribeAddon, params: { clusterName: "${target.eks}", addonName: "${params.addon}" } }
-    keep: { healthy: 'result.addon.status == "ACTIVE" && size(result.addon.health.issues) == 0' }
+    keep:
+      healthy: result.addon.status == "ACTIVE" && size(result.addon.health.issues) == 0
+      status: result.addon.status
+      issues: result.addon.health.issues.map(i, i.message)
     until: result.healthy
+    status: 'the add-on is ${result.status}; issues: ${listed(result.issues, "none")}'
     within: 15m

@@ -25,3 +25,4 @@ controlPlane.gate: '${target.name} を ${params.version} に戻しますか？�
 controlPlane.undo: 再び進めるには eks-upgrade を使います。
 api.title: API の正常性を確認
 mended.message: '${target.name} は ${params.version} になりました。Ready でない Deployment（最大 10 件）: ${listed(steps.down.names, "なし")}。'
+api.status: '${result.reachable ? "API の失敗しているチェック: " + listed(result.failed, "なし") : "API が応答しません"}'

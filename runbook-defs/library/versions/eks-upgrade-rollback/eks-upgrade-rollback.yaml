@@ -101,7 +101,12 @@ act:
         undo: { none: Use eks-upgrade to go forward again. }
 
 verify:
-  - { id: api, title: The API is ready, action: kubernetes.health, until: result.ok, within: 15m }
+  - id: api
+    title: The API is ready
+    action: kubernetes.health
+    until: result.ok
+    status: '${result.reachable ? "failing checks of the API: " + listed(result.failed, "none") : "the API does not answer"}'
+    within: 15m
   - id: down
     action: kubernetes.list
     with: { kind: Deployment, limit: 5000 }

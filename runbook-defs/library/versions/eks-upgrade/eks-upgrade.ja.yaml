@@ -59,3 +59,5 @@ finish-1.message: >-
   旧バージョンはサポート期間内に限られ、延長サポート中ならアップグレードポリシー EXTENDED が必要です。
 named.message: >-
   nodegroups に指定できるマネージドノードグループ: ${steps.audit.allGroups.join(", ")}。
+soak.status: 'Pod の半数超を失った Deployment: ${listed(result.down, "なし")}'
+recovered.status: 'Pod の半数超を失った Deployment: ${listed(result.down, "なし")}'

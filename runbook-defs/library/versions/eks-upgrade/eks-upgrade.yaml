@@ -109,6 +109,7 @@ act:
         keep:
           down: result.items.filter(d, d.readyReplicas * 2 < d.replicas && !(d.uid in steps.before.down)).map(d, d.name)
         until: size(result.down) == 0
+        status: 'Deployments that have lost more than half of their pods: ${listed(result.down, "none")}'
         every: ${min([params.soak, duration("2m")])}
         stable: ${params.soak}
         within: ${params.soak + duration("30m")}
@@ -127,8 +128,9 @@ act:
             title: The deployments run on the new nodes
             action: kubernetes.list
             with: { kind: Deployment, limit: 5000 }
-            keep: { down: "result.items.filter(d, d.readyReplicas * 2 < d.replicas).map(d, d.uid)" }
-            until: result.down.all(uid, uid in steps.before.down)
+            keep: { down: "result.items.filter(d, d.readyReplicas * 2 < d.replicas && !(d.uid in steps.before.down)).map(d, d.name)" }
+            until: size(result.down) == 0
+            status: 'Deployments that have lost more than half of their pods: ${listed(result.down, "none")}'
             within: 20m
 
 verify:

@@ -7,3 +7,4 @@ take.gate: Velero で ${target.name} 全体を ${vars.name} としてバック�
 take.undo: バックアップは自動的に失効します。
 taken.title: バックアップの完了を確認
 taken.give-up: バックアップは ${result.phase} です。「velero backup logs ${vars.name}」で原因を確認して解消し、velero でそのバックアップを削除してから再試行してください。
+taken.status: 'バックアップの状態: ${listed(result.phase, "Velero はまだ開始していません")}'

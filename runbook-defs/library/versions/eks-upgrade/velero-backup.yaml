@@ -18,6 +18,7 @@ steps:
     with: { apiVersion: velero.io/v1, kind: Backup, namespace: "${params.namespace}", name: "${vars.name}" }
     keep: { phase: 'string(result.?status.?phase.orValue(""))' }
     until: result.phase == "Completed"
+    status: the backup is ${listed(result.phase, "not started by Velero yet")}
     give-up:
       when: result.phase in ["Failed", "PartiallyFailed", "FailedValidation"]
       message: The backup is ${result.phase}. Read "velero backup logs ${vars.name}", fix the cause, delete that backup with velero, and retry.

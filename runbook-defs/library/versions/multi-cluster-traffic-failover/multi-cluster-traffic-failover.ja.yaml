@@ -26,4 +26,6 @@ grown.title: Pod が利用可能であることを確認
 shift.title: 重みを段階的に移す
 shift.gate: '${params.name} のトラフィックを ${params.from} から ${params.to}（${steps.dns.address}）に移しますか？このアドレスが ${target.name} のもので、そこからデータベースに書き込める場合だけ承認してください。停止条件のアラーム: ${listed(params.alarms, "なし（自分で監視してください）")}。'
 bears.title: Pod がトラフィックに耐えていることを確認
-mended.message: ${params.from} の重みは 0 になりました。既存の接続は残るため、移行元の書き込みは手動で止めてください。戻すには、もう一方のクラスターで from と to を入れ替えて実行します。
+mended.message: ${params.from} の重みは 0 になりました。リクエストはテストしていません。既存の接続は残るため、移行元の書き込みは手動で止めてください。戻すには、もう一方のクラスターで from と to を入れ替えて実行します。
+grown.status: Pod ${params.pods} 個中 ${result.availableReplicas} 個が利用可能
+bears.status: Pod ${result.replicas} 個中 ${result.availableReplicas} 個が利用可能

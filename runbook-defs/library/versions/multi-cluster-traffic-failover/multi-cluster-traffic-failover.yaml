@@ -67,6 +67,7 @@ act:
     action: kubernetes.get
     with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}" }
     until: result.availableReplicas >= params.pods
+    status: ${result.availableReplicas} of ${params.pods} pods are available
     every: 10s
     within: 20m
   - id: shift
@@ -93,10 +94,11 @@ verify:
     action: kubernetes.get
     with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}" }
     until: result.availableReplicas > 0 && result.availableReplicas >= result.replicas
+    status: ${result.availableReplicas} of ${result.replicas} pods are available
     within: 10m
   - id: mended
     finish:
       outcome: done
       message: >-
-        ${params.from} has no weight. Open connections stay there: stop its writers manually. To go back, start this on the
-        other cluster, with "from" and "to" exchanged.
+        ${params.from} has no weight, and the pods here are available. No request was tested. Open connections stay there: stop its writers
+        manually. To go back, start this on the other cluster, with "from" and "to" exchanged.

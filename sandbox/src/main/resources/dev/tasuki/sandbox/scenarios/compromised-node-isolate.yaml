@@ -29,6 +29,7 @@ arrange:
       spec: { providerID: "aws:///ap-northeast-1a/${vars.started.Instances[0].InstanceId}" }
 alert: { source: falco, name: Linux Kernel Module Injection Detected, cluster: prod-a, labels: { node: suspect-$ROUND } }
 finding: [is the node suspect-$ROUND]
+forms: { connections/ended: { silent: true } }
 kill-at: ec2:CreateSnapshots
 recovered:
   - vars.node.spec.unschedulable

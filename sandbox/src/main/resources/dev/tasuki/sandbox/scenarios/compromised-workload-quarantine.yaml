@@ -27,7 +27,8 @@ alert:
   name: Drop and execute new binary in container
   cluster: prod-a
   labels: { namespace: breach-$ROUND, pod: "${vars.pod}" }
-finding: ["Its Secrets: orders-db.", leaving 1 Ready]
+finding: ["Its Secrets: orders-db.", leaving 1 Ready, not known to be enforced]
+outcome: handed-over                      # nothing here enforces a NetworkPolicy
 kill-at: patch pods
 recovered:
   - vars.pods.items.exists(p, p.metadata.name == vars.pod && p.metadata.labels == vars.policies.items[0].spec.podSelector.matchLabels)

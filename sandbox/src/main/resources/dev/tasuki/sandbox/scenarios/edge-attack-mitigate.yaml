@@ -17,6 +17,10 @@ aws:                                      # no request passes moto's web ACLs
             - Action: { Block: {} }
               Statement: { IPSetReferenceStatement: { ARN: "arn:aws:wafv2:ap-northeast-1:123456789012:regional/ipset/tasuki-block/s1" } }
     - operation: wafv2:GetSampledRequests
+      resource: sets/block
+      while: { Addresses: [192.0.2.1/32, 198.51.100.7/32] }
+      answer: { SampledRequests: [{ Action: ALLOW, Weight: 1, Request: { ClientIP: 203.0.113.5, URI: / } }] }
+    - operation: wafv2:GetSampledRequests
       answer:
         SampledRequests:
           - { Action: ALLOW, Weight: 900, Request: { ClientIP: 198.51.100.7, URI: /login } }

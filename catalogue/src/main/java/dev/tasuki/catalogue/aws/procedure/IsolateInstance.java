@@ -60,7 +60,8 @@ public final class IsolateInstance {
           String instanceId,
       @Describe(
               value =
-                  "Whether all traffic is allowed for a moment first, which ends tracked connections.",
+                  "Whether all traffic is allowed for a moment first, which ends open connections,"
+                      + " except those through a NAT gateway, a Network Load Balancer, PrivateLink or similar.",
               example = "true")
           boolean cutConnections) {}
 
