@@ -27,6 +27,7 @@ import dev.tasuki.cli.author.RunbooksCommand;
 import dev.tasuki.cli.author.TestCommand;
 import dev.tasuki.cli.incident.DrillGroup;
 import dev.tasuki.cli.incident.IncidentGroup;
+import dev.tasuki.cli.oncall.OnCallCommand;
 import dev.tasuki.cli.pause.BreakersCommand;
 import dev.tasuki.cli.pause.FreezesCommand;
 import dev.tasuki.cli.pause.PauseCommand;
@@ -79,6 +80,7 @@ public enum HelpSection {
       BreakersCommand.class,
       LocksCommand.class,
       FreezesCommand.class,
+      OnCallCommand.class,
       LoginCommand.class),
   AUTHOR(
       NewCommand.class,

@@ -8,6 +8,7 @@ import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.alert.StormsReader;
 import dev.tasuki.configuration.incident.IncidentsReader;
+import dev.tasuki.configuration.incident.OnCallScheduleReader;
 import dev.tasuki.configuration.outbound.OutboundReader;
 import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.policy.ApiReader;
@@ -220,6 +221,7 @@ public final class ConfigurationReader {
             in.section("probes", ProbesReader::probes),
             outbound.settings());
 
+    OnCallScheduleReader.checkSystems(people, read.systems(), in);
     if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {
       in.refuse(
           "runbooks",

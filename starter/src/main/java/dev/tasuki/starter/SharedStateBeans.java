@@ -7,18 +7,30 @@ import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.protocol.journal.UsedIds;
 import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
 import dev.tasuki.workflows.namespace.sharing.SharingWatch;
+import dev.tasuki.workflows.oncall.OnCallFollower;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
+import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 
-/** What a starter follows from its start: the ids in the journal, and the other processes. */
+/**
+ * What a starter follows from its start: the ids in the journal, takeovers of shifts, and the other
+ * processes.
+ */
 @Factory
 final class SharedStateBeans {
   @Context
   @Bean(preDestroy = "close")
   UsedIds usedIds(TasukiConfiguration configuration, Secrets secrets) {
     return Journals.usedIds(configuration, secrets);
+  }
+
+  @Context
+  @Bean(preDestroy = "close")
+  OnCallFollower onCall(TasukiConfiguration configuration, WorkflowClient client) {
+    return new OnCallFollower(client, configuration.live(), configuration.keys().verifier())
+        .begin();
   }
 
   @Context

@@ -7,11 +7,14 @@ import dev.tasuki.protocol.policy.GoneNames;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.worker.incident.WorkerIncidentActivities;
 import dev.tasuki.worker.lock.WatchOfLock;
+import dev.tasuki.worker.oncall.BoardBeforeActivities;
 import dev.tasuki.workflows.breaker.BreakersOfTarget;
 import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.incident.LedIncident;
 import dev.tasuki.workflows.lock.FairLock;
 import dev.tasuki.workflows.memory.NoticeMemory;
+import dev.tasuki.workflows.oncall.OnCallFollower;
+import dev.tasuki.workflows.oncall.OnCallOfNamespace;
 import dev.tasuki.workflows.pause.SwitchesOfNamespace;
 import dev.tasuki.workflows.review.ReviewOfRun;
 import dev.tasuki.workflows.run.RunbookWorkflow;
@@ -51,13 +54,15 @@ final class TemporalWorkers {
       ActionActivity handlers,
       Journal journal,
       Verifier verifier,
+      OnCallFollower onCall,
       WorkerCounts counts) {
     int cached = configuration.worker().cachedRuns();
     WorkerFactory factory =
         WorkerFactory.newInstance(
             client,
             WorkerFactoryOptions.newBuilder()
-                .setWorkerInterceptors(protection.workerInterceptors())
+                .setWorkerInterceptors(
+                    new BoardBeforeActivities(onCall).after(protection.workerInterceptors()))
                 .setWorkflowCacheSize(cached)
                 .setMaxWorkflowThreadCount(cached + SPARE_THREADS)
                 .setUsingVirtualWorkflowThreads(true)
@@ -72,6 +77,7 @@ final class TemporalWorkers {
         ReviewOfRun.register(
             worker, verifier, new GoneNames(configuration)::reviewers, configuration.language());
         SwitchesOfNamespace.register(worker, verifier, configuration.language());
+        OnCallOfNamespace.register(worker, verifier);
         BreakersOfTarget.register(worker, verifier, configuration.language());
         worker.registerWorkflowImplementationTypes(FinalUpdate.class, ChoicesOfCluster.class);
         FairLock.register(worker, configuration.language());

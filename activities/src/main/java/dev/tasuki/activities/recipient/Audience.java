@@ -14,7 +14,8 @@ import java.util.TreeMap;
  * Whom something about an incident is for, as the groups stand now.
  *
  * @param members each once, by name
- * @param missed a line for each name that leads to nobody who may know of the incident
+ * @param missed a line for each name that leads to nobody who may know of the incident, and for
+ *     each problem of an on-call schedule
  */
 public record Audience(List<Member> members, List<Text> missed) {
   public Audience {
@@ -40,6 +41,9 @@ public record Audience(List<Member> members, List<Text> missed) {
       if (meant.isEmpty()) {
         missed.add(Text.of("notice.nobody", name));
       }
+      people.duty().values().stream()
+          .filter(schedule -> schedule.group().equals(group(name, people)))
+          .forEach(schedule -> missed.addAll(schedule.problems(now)));
     }
     return new Audience(List.copyOf(members.values()), missed);
   }

@@ -3,12 +3,15 @@ package dev.tasuki.configuration.incident;
 import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
+import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.incident.OnCallSchedule.InPagerDuty;
 import dev.tasuki.configuration.incident.OnCallSchedule.Swap;
 import dev.tasuki.configuration.incident.OnCallSchedule.Term;
 import dev.tasuki.configuration.policy.FreezesReader;
 import dev.tasuki.configuration.policy.MembersReader;
+import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -16,6 +19,7 @@ import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Collections;
 import java.util.List;
@@ -29,7 +33,14 @@ public final class OnCallScheduleReader {
   private static final int TERM_MONTHS = 6;
   private static final int LONGEST_TERM_YEARS = 5;
 
-  /** A shorter rest between two terms is none. */
+  private static final int LONGEST_TURN_WEEKS = 26;
+  private static final ValueForm<String> PAGERDUTY_ID =
+      ValueForm.matching(
+          "[A-Z0-9]{5,20}",
+          "id of a schedule in PagerDuty",
+          "write the end of its address, such as PI7DH85");
+
+  /** A shorter rest after a term is none, unless it is as long as that term. */
   private static final int REST_DAYS = 28;
 
   /** An on-call schedule with the two groups that it makes. */
@@ -42,8 +53,12 @@ public final class OnCallScheduleReader {
   public static Read rota(String name, Binder in, ZoneId zone) {
     String leader = in.required("leader", Kind.MEMBER).orElse("");
     in.refuseEmpty("days", "the on-call schedule has no day", "name at least one, such as [mon]");
-    List<DayOfWeek> days = in.has("days") ? in.values("days", FreezesReader::day) : WEEKDAYS;
-    in.yaml().require("terms");
+    boolean endless = in.has("rotation") || in.has("pagerduty");
+    List<DayOfWeek> usual = in.has("terms") ? WEEKDAYS : List.of(DayOfWeek.values());
+    List<DayOfWeek> days = in.has("days") ? in.values("days", FreezesReader::day) : usual;
+    if (!endless) {
+      in.yaml().require("terms");
+    }
     List<Written> terms =
         in.list("terms", "a term", term -> term(term, leader, days)).stream()
             .flatMap(Optional::stream)
@@ -60,8 +75,19 @@ public final class OnCallScheduleReader {
                 .orElse(LocalTime.of(9, 0)),
             days,
             terms.stream().map(Written::term).toList(),
-            in.list("swaps", "a swap", swap -> swap(swap, swapped)));
-    if (terms.size() == in.yaml().list("terms").size()) {
+            in.list("swaps", "a swap", swap -> swap(swap, swapped)),
+            in.optional("rotation", turns -> rotation(turns, leader)),
+            in.optional(
+                "pagerduty",
+                source ->
+                    new InPagerDuty(
+                        source.required("schedule", PAGERDUTY_ID).orElse(""),
+                        source.yaml().text("system"))),
+            in.values(
+                "may-take",
+                (who, _) -> (who.text().startsWith("@") ? Kind.GROUP : Kind.MEMBER).read(who, in)),
+            OutsideShifts.NONE);
+    if (!endless && terms.size() == in.yaml().list("terms").size()) {
       days.stream().distinct().forEach(day -> gaps(rota, day, in));
     }
     terms.forEach(term -> inARow(term, rota, in));
@@ -84,14 +110,51 @@ public final class OnCallScheduleReader {
                 Optional.empty())));
   }
 
-  private static Optional<Written> term(Binder in, String leader, List<DayOfWeek> shifts) {
-    String who = in.required("who", Kind.MEMBER).orElse("");
+  /** Refuses a schedule in PagerDuty that not exactly one system can read. */
+  public static void checkSystems(People people, NamedSystems systems, Binder file) {
+    people.duty().values().stream()
+        .filter(
+            one ->
+                one.pagerDuty()
+                    .filter(source -> source.candidates(systems).size() != 1)
+                    .isPresent())
+        .forEach(
+            one ->
+                file.refuse(
+                    "people",
+                    "no single system can read the on-call schedule %s in PagerDuty"
+                        .formatted(one.name()),
+                    "add a system of kind pagerduty with an api-key; if there are several, name one as pagerduty.system"));
+  }
+
+  private static Rotation rotation(Binder in, String leader) {
+    List<String> members = in.requiredValues("members", Kind.MEMBER);
+    in.refuseEmpty(
+        "members", "the rotation has no member", "name them in the order of their turns");
+    members.stream().distinct().forEach(who -> refuseLeader(in, "members", who, leader));
+    LocalDate from =
+        in.required("from", MembersReader.DATE)
+            .filter(day -> isNear(day, in))
+            .orElse(LocalDate.EPOCH);
+    return new Rotation(
+        members,
+        from,
+        in.value("hands-over-on", FreezesReader::day).orElse(from.getDayOfWeek()),
+        in.yaml().whole("weeks", 1, LONGEST_TURN_WEEKS).orElse(1L).intValue());
+  }
+
+  private static void refuseLeader(Binder in, String key, String who, String leader) {
     if (who.equals(leader) && !who.isEmpty()) {
       in.refuse(
-          "who",
+          key,
           "%s leads the on-call schedule, and also has a term in it".formatted(who),
           "the leader is the backup for everyone; give the term to someone else");
     }
+  }
+
+  private static Optional<Written> term(Binder in, String leader, List<DayOfWeek> shifts) {
+    String who = in.required("who", Kind.MEMBER).orElse("");
+    refuseLeader(in, "who", who, leader);
     List<DayOfWeek> days = in.requiredValues("days", FreezesReader::day);
     in.refuseEmpty("days", "the term has no day", "name at least one, such as [mon]");
     days.stream()
@@ -181,7 +244,7 @@ public final class OnCallScheduleReader {
     rota.terms().stream()
         .filter(earlier -> earlier.who().equals(term.who()))
         .filter(earlier -> !earlier.until().isAfter(term.from()))
-        .filter(earlier -> earlier.until().plusDays(REST_DAYS).isAfter(term.from()))
+        .filter(earlier -> tooSoon(earlier, term))
         .findFirst()
         .ifPresent(
             earlier ->
@@ -191,6 +254,15 @@ public final class OnCallScheduleReader {
                     "%s has two terms in a row: from %s and from %s"
                         .formatted(term.who(), earlier.from(), term.from()),
                     "give one of them to somebody else"));
+  }
+
+  /** In weekly turns it is usual to be the secondary in the week before or after one's own. */
+  private static boolean tooSoon(Term earlier, Term later) {
+    long length = ChronoUnit.DAYS.between(earlier.from(), earlier.until());
+    long rest = ChronoUnit.DAYS.between(earlier.until(), later.from());
+    return length >= REST_DAYS
+        ? rest < REST_DAYS
+        : rest < length && earlier.second() == later.second();
   }
 
   private static void warn(Binder in, Place place, String message, String hint) {

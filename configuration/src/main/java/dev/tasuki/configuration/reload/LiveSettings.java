@@ -3,7 +3,10 @@ package dev.tasuki.configuration.reload;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.TasukiConfiguration.Policy;
 import dev.tasuki.configuration.incident.IncidentSettings;
+import dev.tasuki.configuration.incident.OutsideShifts;
 import dev.tasuki.configuration.policy.ApiSettings;
+import dev.tasuki.runs.oncall.OnCallBoard;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,11 +31,15 @@ public final class LiveSettings {
   private volatile FileVersion version;
   private volatile Sections written;
   private volatile FileState state;
+  private volatile People people;
+  private OnCallBoard board = OnCallBoard.EMPTY;
+  private Optional<Text> outage = Optional.empty();
 
   public LiveSettings(Sections sections, FileVersion version) {
     this.started = version;
     this.version = version;
     this.written = sections;
+    this.people = sections.people();
     this.state = new FileState(version.digest(), Optional.empty(), Optional.empty(), List.of());
   }
 
@@ -46,8 +53,20 @@ public final class LiveSettings {
     return written;
   }
 
+  /** With the takeovers, and the shifts from PagerDuty, that this process has followed. */
   public People people() {
-    return written.people();
+    return people;
+  }
+
+  /**
+   * Lets the on-call schedules follow a board.
+   *
+   * @param outage why it may be out of date
+   */
+  public synchronized void follow(OnCallBoard board, Optional<Text> outage) {
+    this.board = board;
+    this.outage = outage;
+    this.people = OutsideShifts.apply(written.people(), board, outage);
   }
 
   public FileState state() {
@@ -77,6 +96,7 @@ public final class LiveSettings {
     written =
         new Sections(
             next.people(), next.policy(), next.api(), kept.withSeveritiesOf(next.incidents()));
+    follow(board, outage);
     version = read.version;
     tell(new FileState(version.digest(), Optional.of(now), Optional.empty(), needsRestart));
   }

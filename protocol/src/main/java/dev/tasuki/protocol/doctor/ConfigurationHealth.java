@@ -1,12 +1,17 @@
 package dev.tasuki.protocol.doctor;
 
+import dev.tasuki.configuration.incident.OnCallSchedule;
 import dev.tasuki.configuration.reload.FileState;
 import dev.tasuki.configuration.reload.LiveSettings;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What health and the metrics of a worker or starter say about its tasuki.yml. */
+/**
+ * What health and the metrics of a worker or starter say about its tasuki.yml and its on-call
+ * schedules.
+ */
 public record ConfigurationHealth(LiveSettings live) {
   public static final String PART = "tasuki.yml";
 
@@ -35,6 +40,18 @@ public record ConfigurationHealth(LiveSettings live) {
               PART,
               "changes to %s are not in force".formatted(String.join(", ", state.needsRestart())),
               "restart this process"));
+    }
+    Instant now = Instant.now();
+    for (OnCallSchedule schedule : live.people().duty().values()) {
+      schedule
+          .problems(now)
+          .forEach(
+              problem ->
+                  found.add(
+                      Diagnosis.degraded(
+                          schedule.part(),
+                          problem.english(),
+                          "tasuki on-call shows who is paged")));
     }
     return found;
   }

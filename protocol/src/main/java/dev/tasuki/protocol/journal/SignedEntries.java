@@ -3,6 +3,7 @@ package dev.tasuki.protocol.journal;
 import dev.tasuki.incidents.model.IncidentOrigin;
 import dev.tasuki.incidents.model.IncidentRecord;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.oncall.ShiftRecord;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.BreakerRecord;
@@ -40,6 +41,7 @@ public final class SignedEntries {
           TakeRecord.class,
           SwitchRecord.class,
           FreezeRecord.class,
+          ShiftRecord.class,
           BreakerRecord.class,
           IncidentOrigin.class,
           IncidentRecord.class);
@@ -91,6 +93,18 @@ public final class SignedEntries {
                       it.at(),
                       it.person(),
                       (it.declared() ? "freezes declare " : "freezes lift ") + it.name(),
+                      it.reason(),
+                      details);
+              case ShiftRecord it ->
+                  entry(
+                      COMMAND,
+                      it.at(),
+                      it.person(),
+                      it.taken()
+                          ? "on-call take %s from %s until %s"
+                              .formatted(it.schedule(), it.from(), it.until())
+                          : "on-call give-back %s of %s"
+                              .formatted(it.schedule(), String.join(", ", it.holders())),
                       it.reason(),
                       details);
               case BreakerRecord it ->

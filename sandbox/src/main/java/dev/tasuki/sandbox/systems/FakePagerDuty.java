@@ -20,6 +20,9 @@ final class FakePagerDuty {
   private static final Map<String, String> ON_CALL =
       Map.of("id", "PHANAKO", "type", "user_reference", "summary", "Hanako Yamada");
 
+  private static final Map<String, String> DELETED =
+      Map.of("id", "PGONE00", "type", "user_reference", "summary", "Goro Sato");
+
   private final String token;
   private final List<Incident> incidents = new ArrayList<>();
 
@@ -39,6 +42,12 @@ final class FakePagerDuty {
       return json(
           200, Map.of("log_entries", request.numbered(incidents).log().reversed(), "more", false));
     }
+    if (request.is("GET /schedules/PONCALL")) {
+      return schedule(request, ON_CALL);
+    }
+    if (request.is("GET /schedules/PFORMER")) {
+      return schedule(request, DELETED);
+    }
     if (request.is("GET /users/PHANAKO")) {
       return json(
           200, Map.of("user", Map.of("name", "Hanako Yamada", "email", "hanako@example.com")));
@@ -50,6 +59,27 @@ final class FakePagerDuty {
         Map.of(
             "incidents",
             request.query("sort_by", "").endsWith(":desc") ? found.reversed() : found));
+  }
+
+  /**
+   * One user is always on call. PagerDuty cuts shifts to the range, and renders none without it.
+   */
+  private static Response schedule(ReceivedRequest request, Map<String, String> user) {
+    String since = request.query("since", "");
+    String until = request.query("until", "");
+    List<?> entries =
+        since.isEmpty() || until.isEmpty()
+            ? List.of()
+            : List.of(Map.of("start", since, "end", until, "user", user));
+    return json(
+        200,
+        Map.of(
+            "schedule",
+            Map.of(
+                "type",
+                "schedule",
+                "final_schedule",
+                Map.of("name", "Final Schedule", "rendered_schedule_entries", entries))));
   }
 
   private Response event(ReceivedRequest request, JsonNode event) {

@@ -13,6 +13,8 @@ import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.protocol.oncall.OnCallView;
+import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.Library;
@@ -142,6 +144,23 @@ final class RecordingRunService implements RunService {
   public List<String> choices(
       Person person, String runbook, Target cluster, String kind, String typed) {
     return List.of(kind + "-of-" + cluster.name());
+  }
+
+  @Override
+  public List<OnCallView> onCall(Person person) {
+    return List.of();
+  }
+
+  @Override
+  public OnCallView shift(Person person, ShiftRequest request) {
+    orders.add(request);
+    return new OnCallView(
+        request.schedule(),
+        List.of(person.name()),
+        List.of(),
+        request.until(),
+        List.of(),
+        List.of());
   }
 
   private Answer noted(Record order) {

@@ -18,6 +18,7 @@ import dev.tasuki.protocol.api.ScheduleRequest;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.api.TakeRequest;
+import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,10 @@ final class RequestBodies {
 
   static FreezeRequest freeze(byte[] body) {
     return read(body, FreezeRequest.class, "action", "name");
+  }
+
+  static ShiftRequest shift(byte[] body) {
+    return read(body, ShiftRequest.class, "action", "schedule");
   }
 
   static CommandRequest command(byte[] body) {

@@ -11,6 +11,7 @@ import dev.tasuki.starter.identity.Identities;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.starter.oncall.OnCallShifts;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
@@ -68,8 +69,10 @@ final class SlackBeans {
       RunLocks locks,
       RunViewers viewers,
       Runbooks runbooks,
-      WorkerChoices choices) {
-    return new StarterRunService(runs, decisions, switching, locks, viewers, runbooks, choices);
+      WorkerChoices choices,
+      OnCallShifts shifts) {
+    return new StarterRunService(
+        runs, decisions, switching, locks, viewers, runbooks, choices, shifts);
   }
 
   /** Empty where no Slack is configured. */

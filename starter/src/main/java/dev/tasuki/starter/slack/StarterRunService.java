@@ -9,6 +9,8 @@ import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.protocol.oncall.OnCallView;
+import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runs.signed.Answer;
@@ -17,6 +19,7 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.starter.oncall.OnCallShifts;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
@@ -38,7 +41,8 @@ record StarterRunService(
     RunLocks runLocks,
     RunViewers viewers,
     Runbooks library,
-    WorkerChoices workers)
+    WorkerChoices workers,
+    OnCallShifts shifts)
     implements RunService {
   private static final Set<String> ENDED =
       Arrays.stream(RunState.values())
@@ -49,6 +53,16 @@ record StarterRunService(
   @Override
   public StartAnswer start(Person person, StartRequest request, String requestId) {
     return runs.start(person, request, Optional.of(requestId));
+  }
+
+  @Override
+  public List<OnCallView> onCall(Person person) {
+    return shifts.all(person);
+  }
+
+  @Override
+  public OnCallView shift(Person person, ShiftRequest request) {
+    return shifts.order(person, request);
   }
 
   @Override

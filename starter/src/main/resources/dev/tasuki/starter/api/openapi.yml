@@ -377,6 +377,32 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/Answer" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/on-call:
+    get:
+      operationId: listOnCall
+      summary: Who is on call in each schedule
+      responses:
+        "200":
+          description: The schedules, by name
+          content:
+            application/json:
+              schema: { type: array, items: { $ref: "#/components/schemas/OnCall" } }
+        default: { $ref: "#/components/responses/Problem" }
+    post:
+      operationId: orderShift
+      summary: Takes over a shift, or gives it back
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ShiftRequest" }
+      responses:
+        "200":
+          description: The schedule afterwards
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/OnCall" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/freezes:
     post:
       operationId: turnFreeze
@@ -654,6 +680,17 @@ components:
         until: { type: string, format: date-time, description: "If omitted, the freeze lasts until it is lifted." }
         approvers: { type: array, items: { type: string }, description: "Groups that may let a held step pass." }
         reason: { type: string, maxLength: 1000, description: "Required to declare." }
+        clickId: { $ref: "#/components/schemas/ClickId" }
+    ShiftRequest:
+      type: object
+      additionalProperties: false
+      required: [action, schedule]
+      properties:
+        action: { type: string, enum: [take, give-back] }
+        schedule: { type: string }
+        from: { type: string, format: date-time, description: "Only to take. If omitted or past, now." }
+        until: { type: string, format: date-time, description: "Only to take; at most 14 days after from. If omitted, the next hand-over." }
+        reason: { type: string, maxLength: 1000 }
         clickId: { $ref: "#/components/schemas/ClickId" }
     DrillRequest:
       type: object
@@ -1366,3 +1403,19 @@ components:
         reason: { type: string, minLength: 1, maxLength: 1000 }
         clickId: { $ref: "#/components/schemas/ClickId" }
     Text: { description: "Used by Tasuki to translate the field next to it: a literal string, or a key with its arguments. Programs should read that field." }
+    OnCall:
+      type: object
+      properties:
+        schedule: { type: string }
+        primary: { type: array, items: { type: string } }
+        backup: { type: array, items: { type: string } }
+        until: { type: string, format: date-time }
+        takeovers:
+          type: array
+          items:
+            type: object
+            properties:
+              who: { type: string }
+              from: { type: string, format: date-time }
+              until: { type: string, format: date-time }
+        problems: { type: array, items: { type: string } }

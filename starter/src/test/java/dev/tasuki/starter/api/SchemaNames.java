@@ -39,6 +39,8 @@ import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.api.SwitchesAnswer;
 import dev.tasuki.protocol.api.TakeRequest;
+import dev.tasuki.protocol.oncall.OnCallView;
+import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.runs.signed.Answer;
@@ -61,6 +63,8 @@ final class SchemaNames {
           entry(RunState.class, "RunState"),
           entry(SwitchRequest.class, "SwitchRequest"),
           entry(FreezeRequest.class, "FreezeRequest"),
+          entry(ShiftRequest.class, "ShiftRequest"),
+          entry(OnCallView.class, "OnCall"),
           entry(DrillRequest.class, "DrillRequest"),
           entry(DrillAbortRequest.class, "DrillAbortRequest"),
           entry(DrillProgress.class, "DrillProgress"),

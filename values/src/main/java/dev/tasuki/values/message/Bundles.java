@@ -44,6 +44,7 @@ final class Bundles {
           "tests",
           "drills",
           "catalogue",
+          "oncall",
           "operations");
 
   /** Parts of sentences, which it matches inside of others. */

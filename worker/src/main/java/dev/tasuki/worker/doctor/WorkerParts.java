@@ -12,6 +12,8 @@ import dev.tasuki.activities.slack.SlackApi;
 import dev.tasuki.activities.slack.SlackChannelCheckup;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activities.systems.pager.PageGroups;
+import dev.tasuki.activities.systems.pager.PagerDutyScheduleCheckup;
+import dev.tasuki.activities.systems.pager.PagerDutySchedules;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.TasukiConfiguration;
@@ -154,6 +156,16 @@ final class WorkerParts implements AutoCloseable {
           system.targets().isEmpty() ? checkup : served(checkup.part(), poolOf(system), checkup));
     }
     all.addAll(seldomCalled(ways));
+    configuration.people().duty().values().stream()
+        .filter(schedule -> schedule.pagerDuty().isPresent())
+        .map(
+            schedule ->
+                new PagerDutyScheduleCheckup(
+                    schedule,
+                    configuration.people(),
+                    new PagerDutySchedules(new Systems(configuration.systems(), secrets::find)),
+                    language))
+        .forEach(checkup -> all.add(served(checkup.part(), Optional.empty(), checkup)));
     return all;
   }
 

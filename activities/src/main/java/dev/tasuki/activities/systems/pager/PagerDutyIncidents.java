@@ -70,7 +70,7 @@ public record PagerDutyIncidents(SystemClient client) {
     return entries;
   }
 
-  private SystemRequest get(String path, Object... values) {
+  SystemRequest get(String path, Object... values) {
     return client
         .request("GET", path, values)
         .header("Authorization", "Token token=" + client.secret(API_KEY))

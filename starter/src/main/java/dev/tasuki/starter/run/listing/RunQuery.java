@@ -7,6 +7,7 @@ import dev.tasuki.workflows.incident.IncidentWorkflow;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.memory.MemoryWorkflow;
 import dev.tasuki.workflows.namespace.NamespaceAttributes;
+import dev.tasuki.workflows.oncall.OnCallWorkflow;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import dev.tasuki.workflows.review.ReviewWorkflow;
 import dev.tasuki.workflows.run.RunAttributes;
@@ -38,6 +39,7 @@ public record RunQuery(NamespaceAttributes found, String text) {
                 ReviewWorkflow.TYPE,
                 BreakerWorkflow.TYPE,
                 SwitchesWorkflow.TYPE,
+                OnCallWorkflow.TYPE,
                 MemoryWorkflow.TYPE,
                 IncidentWorkflow.TYPE,
                 IncidentRegister.TYPE,

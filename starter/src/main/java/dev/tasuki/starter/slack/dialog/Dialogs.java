@@ -58,6 +58,7 @@ public final class Dialogs {
     word(run::show, "show", "approve", "answer", "retry", "skip", "done", "undo", "pass");
     word(run::deny, "deny");
     word(pause::typed, "pause", "resume");
+    word(new OnCallDialog(service, clock)::typed, "on-call", "oncall");
     word(held::typedStop, "stop", "abort");
     word((visit, _) -> home.locks(visit), "locks");
 

@@ -9,6 +9,8 @@ import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.protocol.oncall.OnCallView;
+import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runs.signed.Answer;
@@ -43,6 +45,10 @@ public interface RunService {
   Answer turn(Person person, SwitchRequest request);
 
   RunLocks.Page locks(Person person);
+
+  List<OnCallView> onCall(Person person);
+
+  OnCallView shift(Person person, ShiftRequest request);
 
   List<CheckedRunbook> runbooks();
 

@@ -9,6 +9,7 @@ import dev.tasuki.protocol.doctor.Sharing;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,17 @@ final class SharedRules {
   }
 
   private static List<?> schedule(OnCallSchedule one) {
+    List<Object> fields = new ArrayList<>(terms(one));
+    one.rotation()
+        .ifPresent(
+            it ->
+                fields.add(List.of(it.members(), it.from() + " " + it.handsOverOn(), it.weeks())));
+    one.pagerDuty().ifPresent(it -> fields.add(it.id()));
+    fields.addAll(set(one.mayTake()));
+    return fields;
+  }
+
+  private static List<?> terms(OnCallSchedule one) {
     return List.of(
         one.name(),
         one.leader(),

@@ -1,0 +1,105 @@
+package dev.tasuki.configuration.incident;
+
+import dev.tasuki.configuration.TasukiConfiguration.Group;
+import dev.tasuki.configuration.TasukiConfiguration.Member;
+import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.runs.oncall.OnCallBoard;
+import dev.tasuki.runs.oncall.PagerShifts;
+import dev.tasuki.runs.oncall.Shift;
+import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The shifts of one on-call schedule that tasuki.yml does not have.
+ *
+ * @param takeovers oldest first
+ * @param paged those of PagerDuty whose user is a member
+ * @param strangers the other ones, by the user's name in PagerDuty
+ * @param unread why these may be out of date
+ */
+public record OutsideShifts(
+    List<Shift> takeovers, List<Shift> paged, List<Shift> strangers, List<Text> unread) {
+  static final OutsideShifts NONE = new OutsideShifts(List.of(), List.of(), List.of(), List.of());
+
+  public OutsideShifts {
+    takeovers = List.copyOf(takeovers);
+    paged = List.copyOf(paged);
+    strangers = List.copyOf(strangers);
+    unread = List.copyOf(unread);
+  }
+
+  /**
+   * The members of a file, with their schedules following the board.
+   *
+   * @param board whose orders are verified
+   * @param outage why the board may be out of date
+   */
+  public static People apply(People written, OnCallBoard board, Optional<Text> outage) {
+    SortedMap<String, OnCallSchedule> schedules = new TreeMap<>();
+    SortedMap<String, Group> groups = new TreeMap<>(written.groups());
+    for (OnCallSchedule one : written.duty().values()) {
+      OnCallSchedule next = one.with(of(one, written, board, outage));
+      schedules.put(next.name(), next);
+      groups.computeIfPresent(
+          next.group(),
+          (name, group) ->
+              new Group(
+                  name, next.everybody(), group.escalatesTo(), group.pager(), group.slackGroup()));
+    }
+    return new People(written.members(), groups, written.roles(), schedules);
+  }
+
+  private static OutsideShifts of(
+      OnCallSchedule schedule, People people, OnCallBoard board, Optional<Text> outage) {
+    List<Shift> paged = new ArrayList<>();
+    List<Shift> strangers = new ArrayList<>();
+    List<Text> unread = new ArrayList<>(outage.stream().toList());
+    for (OnCallSchedule.InPagerDuty source : schedule.pagerDuty().stream().toList()) {
+      PagerShifts read =
+          board
+              .pager(source.id())
+              .orElseGet(
+                  () ->
+                      new PagerShifts(
+                          source.id(),
+                          List.of(),
+                          Optional.of(Text.of("on-call.not-yet").english())));
+      read.failure()
+          .ifPresent(
+              why -> unread.add(Text.of("on-call.pager-unread", source.id(), Text.unkeyed(why))));
+      for (PagerShifts.Entry entry : read.entries()) {
+        Optional<String> member = memberOf(entry, people);
+        (member.isPresent() ? paged : strangers)
+            .add(new Shift(member.orElse(entry.name()), entry.from(), entry.until()));
+      }
+    }
+    // PagerDuty's shifts are known for some days only, so a right that came from them is not
+    // asked for again.
+    List<Shift> takeovers =
+        board.takeovers(schedule.name()).stream()
+            .filter(shift -> people.members().containsKey(shift.who()))
+            .filter(
+                shift -> schedule.pagerDuty().isPresent() || schedule.mayTake(shift.who(), people))
+            .toList();
+    return new OutsideShifts(takeovers, paged, strangers, unread);
+  }
+
+  /** The one member who has the user's mail address. */
+  public static Optional<String> memberOf(PagerShifts.Entry entry, People people) {
+    List<String> names =
+        people.members().values().stream()
+            .filter(
+                one ->
+                    one.contact()
+                        .mail()
+                        .map(PagerShifts::digestOf)
+                        .equals(Optional.of(entry.mail())))
+            .map(Member::name)
+            .toList();
+    return names.stream().filter(_ -> names.size() == 1).findFirst();
+  }
+}

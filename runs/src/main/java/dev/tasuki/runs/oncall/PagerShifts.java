@@ -1,0 +1,30 @@
+package dev.tasuki.runs.oncall;
+
+import dev.tasuki.values.json.Json;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * What a worker last read of a schedule in PagerDuty.
+ *
+ * @param id of the schedule in PagerDuty
+ * @param failure why it cannot be read now, in English; the entries are then from before
+ */
+public record PagerShifts(String id, List<Entry> entries, Optional<String> failure) {
+  public PagerShifts {
+    entries = List.copyOf(entries);
+  }
+
+  /**
+   * One user's shift. Each process finds the member by its own tasuki.yml.
+   *
+   * @param mail as {@link #digestOf} gives it, so that no address enters a history
+   */
+  public record Entry(String name, String mail, Instant from, Instant until) {}
+
+  public static String digestOf(String mailAddress) {
+    return Json.digestOfText(mailAddress.toLowerCase(Locale.ROOT));
+  }
+}
