@@ -22,8 +22,8 @@ steps:
     evidence: The Deployment before the restart
   - id: restart
     gate: Restart ${params.name} in ${params.namespace}?
-    action: kubernetes.rollout
-    with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
+    action: kubernetes.restart            # keeps the serving pods until a fresh one has stayed Ready for "trial"
+    with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.name}", trial: 30s }
     undo: { none: The new pods are like the old ones. }
   - id: ready
     action: kubernetes.rollout-status

@@ -5,6 +5,7 @@ parameters:
   workload: { type: string, pattern: (Deployment|StatefulSet|DaemonSet)/.+, description: Its kind and name }
   from: { type: int, description: "The present revision, which an undo brings back" }
   to: { type: int, min: 1, description: The revision to go back to }
+  trial: { type: duration, default: 1m, min: 1s, max: 10m, description: How long a fresh pod must stay Ready before serving pods are replaced }
 steps:                                    # one for each kind, since permissions depend on it
   - id: deployment
     title: Roll the Deployment back
@@ -12,7 +13,7 @@ steps:                                    # one for each kind, since permissions
     action: kubernetes.rollout
     with:
       { kind: Deployment, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}',
-        op: undo, toRevision: "${params.to}" }
+        op: undo, toRevision: "${params.to}", trial: "${params.trial}" }
     undo:
       - id: deploymentUndo
         title: Restore the previous revision of the Deployment
@@ -24,7 +25,7 @@ steps:                                    # one for each kind, since permissions
     action: kubernetes.rollout
     with:
       { kind: StatefulSet, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}',
-        op: undo, toRevision: "${params.to}" }
+        op: undo, toRevision: "${params.to}", trial: "${params.trial}" }
     undo:
       - id: statefulSetUndo
         title: Restore the previous revision of the StatefulSet
@@ -36,7 +37,7 @@ steps:                                    # one for each kind, since permissions
     action: kubernetes.rollout
     with:
       { kind: DaemonSet, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}',
-        op: undo, toRevision: "${params.to}" }
+        op: undo, toRevision: "${params.to}", trial: "${params.trial}" }
     undo:
       - id: daemonSetUndo
         title: Restore the previous revision of the DaemonSet

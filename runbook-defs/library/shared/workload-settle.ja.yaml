@@ -5,7 +5,8 @@ parameters.namespace: Namespace
 parameters.workload: ワークロードの種類と名前
 parameters.steady: 正常な状態を保つべき時間
 seen.title: Kubernetes が変更を認識したことを確認
-unblock.gate: ${params.workload} は旧テンプレートの異常な Pod を待っています。削除しますか？ PVC は残ります。
+seen.status: ${params.workload} のコントローラーはまだ変更を認識していません
+unblock.gate: ${params.workload} は旧テンプレートの異常な Pod を待っています。削除しますか？ 稼働中の Pod は含まれず、PVC は残ります。
 delete.undo: StatefulSet が Pod を作り直します。
 unblock.title: ロールアウトを止めている Pod を削除
 delete.title: ${pod.name} を削除

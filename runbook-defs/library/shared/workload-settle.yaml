@@ -14,13 +14,14 @@ steps:
     with: { namespace: "${params.namespace}", of: "${params.workload}" }
     keep: { observed: result.observed, blocking: result.blocking }
     until: result.observed
+    status: The controller of ${params.workload} has not seen the change yet
     every: 5s
     within: 2m
   - id: unblock
     title: Delete the pods that block the rollout
     when: size(steps.seen.blocking) > 0
     gate:
-      ask: ${params.workload} waits for broken pods of the old template. Delete them? Their claims stay.
+      ask: ${params.workload} waits for broken pods of the old template. Delete them? None of them serves, and their claims stay.
       on-denied: continue
     foreach: { in: steps.seen.blocking, as: pod, max: 20 }   # one at a time; more than 20 fail the step
     steps:

@@ -17,7 +17,7 @@ enable.gate: ${target.name} のログ ${steps.it.off.join(", ")} を有効にし
 enable.undo: Tasuki がログを無効にすることはありません。
 arrives.title: 監査イベントの到着を確認
 restart.title: Falco を再起動
-restart.gate: Falco の Pod は ${steps.it.wanted} 個中 ${steps.it.ready} 個だけが Ready です。すべて再起動しますか？各ノードが一時的に監視されなくなります。
+restart.gate: Falco の Pod は ${steps.it.wanted} 個中 ${steps.it.ready} 個だけが Ready です。残りを入れ替えますか？Ready の Pod はそのままです。
 restart.undo: 再起動は取り消せません。
 watching.title: Falco が全対象ノードで稼働していることを確認
 mended.message: 'ログは有効で、Falco の Pod に異常はありません。現在までの記録の欠落を CSIRT に報告してください。開始時刻の手がかりとなるクラスターへの変更: ${listed(steps.changes.changes, "見つかりません")}。'

@@ -93,9 +93,9 @@ act:
     steps:
       - id: restart
         title: Restart Falco
-        gate: Only ${steps.it.ready} of ${counted(steps.it.wanted, "pod")} of Falco are Ready. Restart all? Each node is briefly unmonitored.
-        action: kubernetes.rollout
-        with: { op: restart, kind: DaemonSet, namespace: "${params.namespace}", name: "${params.falco}" }
+        gate: Only ${steps.it.ready} of ${counted(steps.it.wanted, "pod")} of Falco are Ready. Replace the others? The Ready ones stay.
+        action: kubernetes.restart
+        with: { kind: DaemonSet, namespace: "${params.namespace}", name: "${params.falco}", all: false }
         undo: { none: A restart cannot be undone. }
       - id: watching
         title: Falco runs on all its nodes

@@ -19,7 +19,7 @@ mayPrune.message: '数が多いかデータを持つ可能性があるため、�
 finding.message: '${params.application} は ${vars.app.sync} です。前回の同期: ${listed(vars.app.says, "なし")}。実行すると ${vars.wanted} に同期します。意図的な変更でないか確認してください: ${listed(vars.app.differing, "なし")}。Git にないもの: ${listed(vars.app.surplus, "なし")}。'
 before.evidence: 変更前の Application
 repo.title: repo server を再起動
-repo.gate: argocd-repo-server を再起動しますか？その間はどの Application も比較できません。
+repo.gate: argocd-repo-server を再起動しますか？
 repo.undo: 再起動は取り消せません。
 mend.gate: '${params.application} を ${vars.wanted} に同期しますか？削除されるもの: ${listed(vars.app.surplus.filter(s, params.prune), "なし")}。上書きされるもの: ${listed(vars.app.differing.filter(d, !(d in vars.app.surplus)), "なし")}。'
 stop.title: 止まっている同期を中断

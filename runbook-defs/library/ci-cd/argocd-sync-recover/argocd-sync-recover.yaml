@@ -86,9 +86,9 @@ act:
   - id: repo
     title: Restart the repo server
     when: vars.repoDown
-    gate: Restart argocd-repo-server? No Application can be compared meanwhile.
-    action: kubernetes.rollout
-    with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: argocd-repo-server }
+    gate: Restart argocd-repo-server?
+    action: kubernetes.restart
+    with: { kind: Deployment, namespace: "${params.namespace}", name: argocd-repo-server }
     undo: { none: A restart cannot be undone. }
   - id: mend
     when: "!vars.repoDown"

@@ -27,7 +27,7 @@ elsewhere.message: >-
   ${vars.at} のリリースを取り消してください: ${listed(vars.release.differences.join("; "), "Pod テンプレートの差分なし")}
 known.message: >-
   ${vars.name}
-  の戻し先を決められません。リビジョンが残っていないか、直前の変更が切り戻しか同期の失敗です。
+  の戻し先を決められません。リビジョンが残っていないか一度も稼働していない、または直前の変更が切り戻しか同期の失敗です。
   Argo CD 管理下では argoId、それ以外では toRevision で指定してください。
 old.message: ${vars.name} の最後のリリースは ${vars.at} で、原因とは考えにくいです。Pod を確認してください。
 finding.message: >-

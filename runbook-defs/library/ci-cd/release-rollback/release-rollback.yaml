@@ -71,7 +71,7 @@ preflight:
 decide:
   - set:                                  # ids of Argo CD's history, or else revisions of the workload
       from: steps.history.present.orValue(vars.release.revision)
-      to: "vars.byArgo ? params.argoId.orValue(steps.history.previous.orValue(-1)) : vars.release.previous"
+      to: "vars.byArgo ? params.argoId.orValue(size(vars.release.passedOver) > 0 ? -1 : steps.history.previous.orValue(-1)) : vars.release.previous"
       at: steps.history.at.orValue(vars.release.at)
       named: params.toRevision > 0 || params.argoId.hasValue()
   - id: well
@@ -88,7 +88,7 @@ decide:
     assert: >-
       vars.byArgo ? vars.to >= 0 && vars.named == params.argoId.hasValue() : vars.to > 0 && !params.argoId.hasValue()
     message: >-
-      It is not clear which revision to roll ${vars.name} back to: that revision is not kept, or the last change was a
+      It is not clear which revision to roll ${vars.name} back to: that revision is not kept or never worked, or the last change was a
       rollback or a failed sync. Specify it with argoId under Argo CD, and with toRevision otherwise.
   - id: old
     when: "!vars.named && vars.at + params.recent < now"
@@ -115,8 +115,7 @@ act:
     steps:
       - guards:
           - workload-may-roll:
-              { namespace: "${vars.space}", workload: "${vars.name}", revision: "${vars.release.revision}",
-                downtime: "${params.downtime}" }
+              { namespace: "${vars.space}", workload: "${vars.name}", revision: "${vars.release.revision}", downtime: "${params.downtime}" }
         steps:
           - id: argo
             when: vars.byArgo
@@ -127,7 +126,8 @@ act:
             when: "!vars.byArgo"
             gate: Roll ${vars.name} back from revision ${vars.from}, deployed at ${vars.at}, to ${vars.to}?
             run: workload-roll-back
-            with: { namespace: "${vars.space}", workload: "${vars.name}", from: "${vars.from}", to: "${vars.to}" }
+            with: { namespace: "${vars.space}", workload: "${vars.name}", from: "${vars.from}", to: "${vars.to}",
+                    trial: '${params.steady < duration("1m") ? params.steady : duration("1m")}' }
       - id: settle
         title: Wait until it is healthy; ask before deleting a pod that blocks a StatefulSet
         run: workload-settle

@@ -58,8 +58,8 @@ act:
     title: Restart the Deployment behind the webhook
     when: "!params.bypass"
     gate: ${vars.hook.name} refuses requests. Restart ${vars.hook.namespace}/${vars.hook.deployment}?
-    action: kubernetes.rollout
-    with: { op: restart, kind: Deployment, namespace: "${vars.hook.namespace}", name: "${vars.hook.deployment}" }
+    action: kubernetes.restart
+    with: { kind: Deployment, namespace: "${vars.hook.namespace}", name: "${vars.hook.deployment}" }
     undo: { none: A restart cannot be undone. }
   - id: mend
     when: params.bypass
@@ -83,8 +83,8 @@ act:
       - id: restart
         title: Restart the Deployment behind the webhook
         when: vars.restart
-        action: kubernetes.rollout
-        with: { op: restart, kind: Deployment, namespace: "${vars.hook.namespace}", name: "${vars.hook.deployment}" }
+        action: kubernetes.restart
+        with: { kind: Deployment, namespace: "${vars.hook.namespace}", name: "${vars.hook.deployment}", trial: 30s, within: 2m }
         undo: { none: A restart cannot be undone. }
       - id: work
         ask:

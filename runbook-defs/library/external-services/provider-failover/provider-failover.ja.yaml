@@ -16,6 +16,7 @@ parameters.toUrl: 切り替え先のヘルスチェック URL
 parameters.fromUrl: 使用中のプロバイダーのヘルスチェック URL。応答すれば切り替えない
 parameters.paused: ワークロードを管理する GitOps ツールやオペレーターを停止済み
 parameters.steady: Pod が正常であり続けるべき時間
+parameters.trial: 稼働中の Pod を入れ替える前に、新しい Pod が Ready を保つべき時間
 before.evidence: 切り替え前の ConfigMap
 isSwitch.message: ${params.configMap} に ${params.key} の値がないか、${params.deployment} がそれを参照していません。
 well.message: ${params.key} は ${steps.before.value} です。すでに切り替え済みか、このプロバイダーは応答しています。

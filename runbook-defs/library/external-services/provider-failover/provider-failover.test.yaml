@@ -5,6 +5,7 @@ given:
       toUrl: "https://beta.example.com/health", fromUrl: "https://alpha.example.com/health" }
   answers:
     kubernetes.workload: { desired: 2, available: 2, done: true }
+    ready: { done: true, available: 2 }
     template: { spec: { template: { spec: { containers: [{ envFrom: [{ configMapRef: { name: pay } }] }] } } } }
     before: { data: { PROVIDER: alpha } }
     other: { ok: true }

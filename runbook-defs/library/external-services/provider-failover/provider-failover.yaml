@@ -25,6 +25,7 @@ parameters:
   fromUrl: { type: url, optional: true, description: "The health URL of the current provider; if it responds, nothing is switched" }
   paused: { type: bool, default: false, description: You have paused the GitOps tool or operator that manages the workload }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long the pods must stay healthy }
+  trial: { type: duration, default: 1m, min: 1s, max: 10m, description: How long a fresh pod must stay Ready before serving pods are replaced }
 
 preflight:
   - { id: app, action: kubernetes.workload, with: { namespace: "${params.namespace}", of: "Deployment/${params.deployment}" } }
@@ -96,12 +97,13 @@ act:
                     patch: { data: { "${params.key}": "${steps.before.value}" } } }
           - id: restartBack
             title: Restart the pods with the old value
-            action: kubernetes.rollout
-            with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}" }
+            action: kubernetes.restart
+            with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}",
+                    trial: "${params.trial}", downtime: true }
       - id: restart
         title: Restart the pods
-        action: kubernetes.rollout
-        with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}" }
+        action: kubernetes.restart
+        with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}", trial: "${params.trial}" }
         undo: { none: They are restarted again once the key is set back. }
 
 verify:

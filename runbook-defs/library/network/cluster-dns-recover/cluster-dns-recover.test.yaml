@@ -4,6 +4,7 @@ given:
   params: { steady: 5s }
   answers:
     kubernetes.workload: { selector: k8s-app=kube-dns, desired: 2, available: 2, done: true, rolls: true, kept: 1, needed: 1 }
+    ready: { done: true, available: 2 }
     bad: { found: true, value: 12.5 }
     log: {}
     before: { data: { Corefile: old } }

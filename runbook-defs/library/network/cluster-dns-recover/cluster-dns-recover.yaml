@@ -110,8 +110,8 @@ act:
         when: "!vars.scale || params.corefile != ''"
         guards:                           # EKS lets one of two pods go, which its budget allows
           - workload-may-roll: { namespace: kube-system, workload: Deployment/coredns, revision: "${vars.pods.release.revision}" }
-        action: kubernetes.rollout
-        with: { op: restart, kind: Deployment, namespace: kube-system, name: coredns }
+        action: kubernetes.restart
+        with: { kind: Deployment, namespace: kube-system, name: coredns }
         undo: { none: A restart cannot be undone. }
 
 verify:

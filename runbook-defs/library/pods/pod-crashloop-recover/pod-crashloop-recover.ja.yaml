@@ -48,8 +48,11 @@ finding.message: >-
   個が失敗しており、直近のリリースでは説明できません。終了コード
   ${vars.fault.exitCode}、${steps.proof.logInWords.ja}。 実行すると再起動します。先に依存先と
   ConfigMap の変更を確認してください（値は setting で戻せます）。発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
-back.gate: ${vars.name} のリビジョン ${vars.release.revision} が失敗しています（${vars.fault.status}）。切り戻しますか？
-restart.gate: ${vars.name} は終了コード ${vars.fault.exitCode} で失敗しており、直近のリリースでは説明できません。全 Pod を再起動しますか？
+back.gate: >-
+  ${vars.name} のリビジョン ${vars.release.revision} が失敗しています（${vars.fault.status}）。切り戻しますか？${size(vars.release.passedOver) == 0 ? "" :
+  "Pod が稼働しなかったため、飛ばすリビジョン: " + vars.release.passedOver.map(r, string(r)).join(", ") + "。"}
+restart.gate: >-
+  ${vars.name} は終了コード ${vars.fault.exitCode} で失敗しており、直近のリリースでは説明できません。${params.setting == "" ? "異常な Pod だけ" : "すべての Pod "}を再起動しますか？
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
 mended.message: ${vars.name} は正常です。切り戻しや値の復元は、デプロイ元にも反映してください。
 back.title: ワークロードを切り戻し

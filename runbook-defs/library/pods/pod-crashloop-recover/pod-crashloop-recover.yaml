@@ -4,7 +4,7 @@ category: pods
 owner: "@platform-sre"
 summary: >-
   Finds out why the pods of a workload crash, and saves their logs as evidence. If a new release is the cause, it rolls
-  back; if it finds no cause, it restarts the pods. With "setting" it first restores a ConfigMap value. Each change
+  back; if it finds no cause, it restarts the failing pods. With "setting" it first restores a ConfigMap value. Each change
   needs approval. Out-of-memory failures and GitOps releases are handed over to their own runbooks. A missing ConfigMap,
   Secret or image, a failing probe and a bad node need manual work. It does not probe the workload's dependencies. If
   the pods still fail afterwards, the change stays and the run is held.
@@ -121,22 +121,27 @@ act:
         run: workload-setting-restore
         with: { namespace: "${params.namespace}", pod: "${vars.fault.pod}", setting: "${params.setting}", value: "${params.value}" }
       - guards:
-          - workload-may-roll:
-              { namespace: "${params.namespace}", workload: "${vars.name}", revision: "${vars.release.revision}",
-                downtime: "${params.downtime}" }
+          - workload-may-roll: { namespace: "${params.namespace}", workload: "${vars.name}", revision: "${vars.release.revision}",
+                                 downtime: "${params.downtime || !vars.badRelease}" }   # a restart keeps enough pods by itself
         steps:
           - id: back
             title: Roll the workload back
             when: vars.badRelease
-            gate: Revision ${vars.release.revision} of ${vars.name} fails (${vars.fault.status}). Roll it back?
+            gate: >-
+              Revision ${vars.release.revision} of ${vars.name} fails (${vars.fault.status}). Roll it back?${size(vars.release.passedOver) == 0 ? "" :
+              " Passed over, since their pods did not serve: revision " + vars.release.passedOver.map(r, string(r)).join(", ") + "."}
             run: workload-roll-back
-            with: { namespace: "${params.namespace}", workload: "${vars.name}", from: "${vars.release.revision}", to: "${vars.release.previous}" }
+            with: { namespace: "${params.namespace}", workload: "${vars.name}", from: "${vars.release.revision}", to: "${vars.release.previous}",
+                    trial: '${params.steady < duration("1m") ? params.steady : duration("1m")}' }
           - id: restart
             title: Restart the workload
             when: "!vars.badRelease"
-            gate: ${vars.name} fails with exit ${vars.fault.exitCode}, and no new release explains it. Restart all its pods?
+            gate: >-
+              ${vars.name} fails with exit ${vars.fault.exitCode}, and no new release explains it.
+              Restart ${params.setting == "" ? "only its failing pods" : "all its pods"}?
             run: workload-restart
-            with: { namespace: "${params.namespace}", workload: "${vars.name}" }
+            with: { namespace: "${params.namespace}", workload: "${vars.name}", all: '${params.setting != ""}', downtime: "${params.downtime}",
+                    trial: '${params.steady < duration("1m") ? params.steady : duration("1m")}' }
       - id: settle
         title: Wait until it is healthy; ask before deleting a pod that blocks a StatefulSet
         run: workload-settle

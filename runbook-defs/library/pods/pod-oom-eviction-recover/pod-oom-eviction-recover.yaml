@@ -85,7 +85,7 @@ act:
     run: workload-clear-evicted           # ends the run
     with:
       { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", selector: "${vars.app.selector}",
-        node: "${vars.fault.node}", why: "${vars.fault.message}" }
+        node: "${vars.fault.node}", why: "${vars.fault.message}", steady: "${params.steady}" }
   - id: usual
     title: How much memory did this one pod use, in up to seven days?
     action: prometheus.query
@@ -132,7 +132,8 @@ act:
           - id: memory
             run: workload-set-memory
             with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", container: "${vars.fault.container}",
-                    limit: "${vars.newMi}Mi", request: "${vars.request}", from: "${vars.app.release.revision}" }
+                    limit: "${vars.newMi}Mi", request: "${vars.request}", from: "${vars.app.release.revision}",
+                    trial: '${params.steady < duration("1m") ? params.steady : duration("1m")}' }
       - id: settle
         title: Wait until it is healthy; ask before deleting a pod that blocks a StatefulSet
         run: workload-settle

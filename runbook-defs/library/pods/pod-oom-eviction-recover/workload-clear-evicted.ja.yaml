@@ -5,6 +5,7 @@ parameters.namespace: Namespace
 parameters.workload: ワークロードの種類と名前
 parameters.selector: Pod のセレクター
 parameters.node: Eviction が起きたノード
+parameters.steady: 正常な状態を保つべき時間
 parameters.why: ノードが示した理由
 pressed.message: >-
   ${params.node} は ${steps.node.pressure.join(", ")} が続いており、${params.workload} の Pod を退避させています:

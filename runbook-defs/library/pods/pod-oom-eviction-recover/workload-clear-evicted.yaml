@@ -7,6 +7,7 @@ parameters:
   selector: { type: string, min: 1, max: 1000, description: Selects its pods }
   node: { type: name, description: The node that evicted a pod }
   why: { type: string, description: The node's eviction message }
+  steady: { type: duration, default: 10m, min: 5s, max: 1h, description: How long it must stay healthy }
 steps:
   - id: node                              # a list, since the node may be gone
     action: kubernetes.list
@@ -34,6 +35,6 @@ steps:
     gate: The pressure on ${params.node} is over. Delete all pods of ${params.workload} that failed over 10 minutes ago, evicted or not?
     action: kubernetes.prune-pods         # by default those in phase Failed that ended 10 minutes ago or earlier
     with: { namespace: "${params.namespace}", selector: "${params.selector}" }
-  - { id: healthy, run: workload-healthy, with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: 5s } }
+  - { id: healthy, run: workload-healthy, with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: "${params.steady}" } }
   - id: cleared
     finish: { outcome: done, message: "${counted(steps.prune.count, 'ended pod is', 'ended pods are')} deleted, and ${params.workload} is healthy." }

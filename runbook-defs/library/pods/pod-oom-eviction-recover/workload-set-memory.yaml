@@ -7,6 +7,7 @@ parameters:
   limit: { type: string, description: The new limit }
   request: { type: string, description: The new request; empty leaves it }
   from: { type: int, description: "The present revision, which an undo brings back" }
+  trial: { type: duration, default: 1m, min: 1s, max: 10m, description: How long a fresh pod must stay Ready before serving pods are replaced }
 steps:                                    # one for each kind, since permissions depend on it
   - id: deployment
     title: Set the memory of the Deployment
@@ -14,7 +15,7 @@ steps:                                    # one for each kind, since permissions
     action: kubernetes.set-resources
     with:
       { kind: Deployment, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}',
-        container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}" }
+        container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}", trial: "${params.trial}" }
     undo:
       - id: deploymentUndo
         title: Restore the previous revision of the Deployment
@@ -26,7 +27,7 @@ steps:                                    # one for each kind, since permissions
     action: kubernetes.set-resources
     with:
       { kind: StatefulSet, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}',
-        container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}" }
+        container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}", trial: "${params.trial}" }
     undo:
       - id: statefulSetUndo
         title: Restore the previous revision of the StatefulSet
@@ -38,7 +39,7 @@ steps:                                    # one for each kind, since permissions
     action: kubernetes.set-resources
     with:
       { kind: DaemonSet, namespace: "${params.namespace}", name: '${params.workload.split("/")[1]}',
-        container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}" }
+        container: "${params.container}", memoryLimit: "${params.limit}", memoryRequest: "${params.request}", trial: "${params.trial}" }
     undo:
       - id: daemonSetUndo
         title: Restore the previous revision of the DaemonSet

@@ -64,9 +64,8 @@ steps:
     steps:
       - id: restart
         title: Restart ${name}
-        action: kubernetes.rollout
-        with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: "${name}" }
-        undo: { none: A restart cannot be undone. }
+        run: workload-restart
+        with: { namespace: "${params.namespace}", workload: "Deployment/${name}" }
       - { id: healthy, run: workload-healthy,
           with: { namespace: "${params.namespace}", workload: "Deployment/${name}", steady: 5s } }
 

@@ -26,8 +26,8 @@ steps:
     guards:
       - workload-may-roll:
           { namespace: "${params.namespace}", workload: "${vars.workload}", revision: "${steps.app.release.revision}" }
-    action: kubernetes.rollout
-    with: { op: restart, kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
+    action: kubernetes.restart
+    with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
     undo: { none: A restart cannot be undone. }
   - id: healthy
     run: workload-healthy

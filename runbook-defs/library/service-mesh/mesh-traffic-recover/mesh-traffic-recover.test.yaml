@@ -118,6 +118,7 @@ cases:
     params: { restart: web }
     answers:
       kubernetes.workload: { done: true, rolls: true, available: 3, desired: 3, kept: 3, fault: { pod: web-1 } }
+      ready: { done: true, available: 3 }
       crashLog: {}
       log: {}
       manifest: {}

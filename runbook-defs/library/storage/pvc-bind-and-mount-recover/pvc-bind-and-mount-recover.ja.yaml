@@ -8,6 +8,7 @@ symptoms.4: Pod が ContainerCreating のまま
 symptoms.5: ボリュームとノードの AZ が合わない
 parameters.namespace: Namespace
 parameters.claim: PersistentVolumeClaim 名
+parameters.trial: 稼働中の Pod を入れ替える前に、新しい Pod が Ready を保つべき時間
 well.message: ${params.claim} はバインド済みで、待っている Pod はありません。
 deadNode.message: ${params.claim} のボリュームは NotReady の ${steps.it.deadNode} にアタッチされています。
 unbound.message: '${params.claim} は ${steps.it.claim.phase} です。StorageClass: ${listed(steps.it.claim.storageClass, "なし")}。直近の警告: ${listed(steps.it.warning, "なし")}。StorageClass の有無と、ドライバーの IAM ロール・KMS キーを確認してください。警告がなければ最初の Pod を待っているだけかもしれません。pod-pending-resolve を使ってください。'

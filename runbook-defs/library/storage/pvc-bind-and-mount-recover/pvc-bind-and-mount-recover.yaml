@@ -16,6 +16,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   namespace: { type: name, description: Its namespace }
   claim: { type: name, description: Name of the PersistentVolumeClaim }
+  trial: { type: duration, default: 1m, min: 1s, max: 10m, description: How long a fresh pod must stay Ready before serving pods are replaced }
 triggers:
   - source: alertmanager
     when: alert.name in ["KubernetesPersistentvolumeclaimPending", "KubePersistentVolumeClaimPending"]
@@ -95,8 +96,8 @@ act:
     when: "!vars.stale"
     gate: Restart ${vars.controller}? Mounted volumes are not touched.
     lock: workload/kube-system/Deployment/${vars.controller}
-    action: kubernetes.rollout
-    with: { op: restart, kind: Deployment, namespace: kube-system, name: "${vars.controller}" }
+    action: kubernetes.restart
+    with: { kind: Deployment, namespace: kube-system, name: "${vars.controller}", trial: "${params.trial}" }
     undo: { none: A restart cannot be undone. }
 
 verify:

@@ -183,6 +183,7 @@ public enum RunbookError {
       "TSK425",
       REFUSED,
       "The object is protected unless tasuki.yml allows the change; nothing was changed."),
+  ROLLOUT_STOPPED("TSK429", REFUSED, "A fresh pod failed, so no more pods were replaced."),
   NOT_LISTED(
       "TSK427", REFUSED, "The image or command is not allowed by this worker's configuration."),
   ADDRESS_REFUSED(

@@ -51,11 +51,13 @@ import dev.tasuki.activities.kubernetes.pod.PrunePodsHandler;
 import dev.tasuki.activities.kubernetes.pod.QuarantinePodsHandler;
 import dev.tasuki.activities.kubernetes.pod.ReleasePodsHandler;
 import dev.tasuki.activities.kubernetes.workload.InspectWorkloadHandler;
+import dev.tasuki.activities.kubernetes.workload.RestartHandler;
 import dev.tasuki.activities.kubernetes.workload.RolloutHandler;
 import dev.tasuki.activities.kubernetes.workload.RolloutStatusHandler;
 import dev.tasuki.activities.kubernetes.workload.ScaleHandler;
 import dev.tasuki.activities.kubernetes.workload.SetResourcesHandler;
 import dev.tasuki.activities.kubernetes.workload.StartCronJobHandler;
+import dev.tasuki.activities.kubernetes.workload.WorkloadHealthHandler;
 import dev.tasuki.activities.recipient.TaskHandler;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activity.ActionHandler;
@@ -118,14 +120,16 @@ public final class ShippedHandlers {
             new ReplaceInstanceHandler(aws, clusters),
             new ResumeAutosyncHandler(clusters),
             new RollBackApplicationHandler(clusters, clock),
-            new RolloutHandler(clusters),
+            new RestartHandler(clusters, clock),
+            new RolloutHandler(clusters, clock),
             new RolloutStatusHandler(clusters, clock),
-            new InspectWorkloadHandler(clusters),
+            new InspectWorkloadHandler(clusters, clock),
+            new WorkloadHealthHandler(clusters, clock),
             new ReadRouteHandler(clusters),
             new ShiftRouteHandler(clusters),
             new RunJobHandler(clusters, works, clock),
             new ScaleHandler(clusters),
-            new SetResourcesHandler(clusters),
+            new SetResourcesHandler(clusters, clock),
             new SyncApplicationHandler(clusters, clock),
             new TaintNodeHandler(clusters),
             new TaskHandler(),

@@ -89,6 +89,7 @@ class ChangedTargetIT {
               Map.entry("kubernetes.prune-pods", PODS),
               Map.entry("kubernetes.quarantine", QUARANTINE),
               Map.entry("kubernetes.release-pods", QUARANTINE),
+              Map.entry("kubernetes.restart", "RestartHandlerIT"),
               Map.entry("kubernetes.rollout", "RolloutHandlerIT"),
               Map.entry("kubernetes.run-job", "JobHandlersIT"),
               Map.entry("kubernetes.scale", WORKLOADS),

@@ -18,6 +18,13 @@ public final class Times {
    */
   public static final Timing OF_DRAIN = CHANGE.lasting(Duration.ofHours(4), Duration.ofHours(1));
 
+  /** One patch, ten minutes for a fresh pod to start, and its trial. */
+  public static final Timing OF_TRIAL =
+      CHANGE.lasting(Duration.ofMinutes(30), Duration.ofMinutes(30));
+
+  /** The pods of a DaemonSet are replaced one at a time. */
+  public static final Timing OF_RESTART = CHANGE.lasting(Duration.ofHours(6), Duration.ofHours(6));
+
   /** Longer than {@link RunJob.Input#within} may be, likewise. */
   static final Timing OF_JOB = CHANGE.lasting(Duration.ofHours(3), Duration.ofHours(3));
 

@@ -39,6 +39,8 @@ final class RequestedRights {
           "patch (daemonsets|deployments|statefulsets).*",
           // The API server asks for it when an apply creates the quota.
           "create resourcequotas",
+          // A restart finds pods that fail.
+          "delete pods",
           // Pods are resized in place.
           "patch pods/resize",
           // The route is one of the Gateway API.

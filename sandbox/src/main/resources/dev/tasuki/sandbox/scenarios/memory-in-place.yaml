@@ -17,7 +17,14 @@ arrange:
           metadata: { labels: { app: worker }, annotations: { tasuki.dev/crashes: 256Mi } }
           spec: { containers: [{ name: worker, image: "registry.example/worker:1.7", resources: { limits: { memory: 256Mi } } }] }
   - await: vars.pods.items.exists(p, p.status.containerStatuses[0].restartCount > 0)
+  - await: vars.pods.items.exists(p, has(p.status.containerStatuses[0].state.running))
 controllers:                              # its kubelet
+  - each: /api/v1/namespaces/resize-$ROUND/pods
+    when: has(vars.it.status.containerStatuses[0].state.waiting)
+    status:                               # only a container that runs can be resized
+      containerStatuses:
+        - { name: worker, image: "registry.example/worker:1.7", imageID: "", ready: false, restartCount: 5,
+            state: { running: { startedAt: "${now}" } }, lastState: "${vars.it.status.containerStatuses[0].lastState}" }
   - each: /api/v1/namespaces/resize-$ROUND/pods
     when: vars.it.spec.containers[0].resources.limits.memory == "384Mi" && !vars.it.status.containerStatuses[0].ready
     status:

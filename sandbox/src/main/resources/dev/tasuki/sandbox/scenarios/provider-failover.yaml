@@ -24,11 +24,13 @@ arrange:
   - await: vars.pay.status.readyReplicas == 2
 pages: { /alpha: "503", /beta: "200" }
 params:
-  { namespace: provider-$ROUND, deployment: pay, configMap: pay, key: PROVIDER, to: beta, toUrl: $WEB/beta, fromUrl: $WEB/alpha, steady: 5s }
+  { namespace: provider-$ROUND, deployment: pay, configMap: pay, key: PROVIDER, to: beta, toUrl: $WEB/beta, fromUrl: $WEB/alpha, steady: 5s,
+    trial: 1s }
 finding: ["pay uses alpha, and beta answers"]
 recovered:
   - vars.setting.data.PROVIDER == "beta" && vars.setting.data.CURRENCY == "JPY"
-  - vars.pay.status.observedGeneration == 2 && vars.pay.status.updatedReplicas == 2
+  - vars.pay.status.updatedReplicas == 2 && size(vars.pay.spec.template.metadata.annotations) == 1
+repeats: [patch deployments]              # one begins the trial, one ends it
 undo:
   at: patch configmaps
   restores: [vars.setting.data]

@@ -40,5 +40,7 @@ controllers:                              # the CSI driver, once it has been res
             claimRef: { namespace: unbound-$ROUND, name: data, uid: "${vars.it.metadata.uid}" }
 alert: { name: KubernetesPersistentvolumeclaimPending, labels: { namespace: unbound-$ROUND, persistentvolumeclaim: data } }
 finding: [ebs-csi-controller has reported nothing]
+params: { trial: 1s }
+repeats: [patch deployments]              # one begins the trial, one ends it
 recovered: [vars.claim.status.phase == "Bound"]
 afterwards: [{ delete: /apis/apps/v1/namespaces/kube-system/deployments/ebs-csi-controller }]

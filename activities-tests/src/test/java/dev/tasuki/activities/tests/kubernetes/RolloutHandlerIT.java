@@ -111,7 +111,8 @@ class RolloutHandlerIT {
     assertThat(look("restart", "Deployment", 0).effects())
         .containsExactly(
             "replaces the 2 pods of Deployment \"%s/api\", a few at a time"
-                .formatted(shop.namespace()));
+                .formatted(shop.namespace()),
+            "serving pods at stake: 2");
     Rollout.Output first = roll("restart", "Deployment", 0, RealAttempt.ungated()).output();
     Rollout.Output again = roll("restart", "Deployment", 0, RealAttempt.ungated()).output();
 

@@ -25,6 +25,7 @@ import dev.tasuki.catalogue.kubernetes.node.NodeLogs;
 import dev.tasuki.catalogue.kubernetes.node.TaintNode;
 import dev.tasuki.catalogue.kubernetes.node.UncordonNode;
 import dev.tasuki.catalogue.kubernetes.node.UntaintNode;
+import dev.tasuki.catalogue.kubernetes.workload.Restart;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.catalogue.kubernetes.workload.Scale;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources;
@@ -180,6 +181,10 @@ class UntouchableIT {
         new Asked<>(
             Rollout.CONTRACT,
             (namespace, name) -> new Rollout.Input("restart", "Deployment", namespace, name, 0)),
+        new Asked<>(
+            Restart.CONTRACT,
+            (namespace, name) ->
+                new Restart.Input("Deployment", namespace, name, true, WITHIN, WITHIN, false)),
         new Asked<>(
             Scale.CONTRACT,
             (namespace, name) -> new Scale.Input("Deployment", namespace, name, 2, -1, 1, 5)),

@@ -5,7 +5,6 @@ import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.LabelSelectors;
 import dev.tasuki.activities.kubernetes.view.ManagingTools;
-import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.PodFields;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activities.kubernetes.workload.Revisions.Revision;
@@ -15,22 +14,18 @@ import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Blocking;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Input;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Output;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Instant;
-import java.util.Comparator;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Reads a workload with its pods, revisions and disruption budgets. */
-public record InspectWorkloadHandler(KubernetesClients clients)
+public record InspectWorkloadHandler(KubernetesClients clients, InstantSource clock)
     implements ReadingHandler<Input, Output> {
   private static final int MOST = 2_000;
-  private static final Revision NO_REVISION = new Revision("", Instant.EPOCH, 0, new TreeMap<>());
 
   @Override
   public Output read(Input input, Attempt attempt) {
@@ -39,45 +34,27 @@ public record InspectWorkloadHandler(KubernetesClients clients)
         new WorkloadSearch(clients, attempt).find(input.namespace(), input.of());
     String namespace = workload.getMetadata().getNamespace();
     String name = workload.getMetadata().getName();
-    boolean single = workload.getKind().equals("Pod");
-    String selector = Workloads.selector(workload);
-    List<Revision> revisions = single ? List.of() : new Revisions(client).of(workload);
-    Revision present =
-        revisions.stream().max(Comparator.comparingLong(Revision::number)).orElse(NO_REVISION);
-    List<Pod> pods =
-        Listing.all(
-                client.pods().inNamespace(namespace),
-                single ? "metadata.name=" + name : "",
-                selector,
-                MOST)
-            .stream()
-            .filter(pod -> single || belongs(pod, workload, revisions))
-            .toList();
-    List<Pod> live =
-        pods.stream()
-            .filter(pod -> !PodFields.terminating(pod) && !PodFields.finished(pod))
-            .toList();
+    WorkloadPods found = WorkloadPods.of(client, workload);
+    boolean single = found.single();
+    Revision present = found.present();
+    List<Pod> pods = found.all();
+    List<Pod> live = found.live();
     List<Pod> ready = live.stream().filter(PodFields::ready).toList();
     List<Pod> failing = live.stream().filter(pod -> !PodFields.ready(pod)).toList();
-    Predicate<Pod> older = pod -> !single && !isOf(pod, present);
-    RolloutProgress progress =
-        single
-            ? new RolloutProgress(failing.isEmpty(), false, "", 1, 1, ready.size())
-            : RolloutProgress.of(workload);
+    Predicate<Pod> older = pod -> !single && !WorkloadPods.isOf(pod, present);
+    RolloutProgress progress = found.progress();
     return new Output(
         namespace,
         workload.getKind() + "/" + name,
-        selector,
-        single
-            || Tree.number(workload, "status", "observedGeneration")
-                >= workload.getMetadata().getGeneration(),
+        Workloads.selector(workload),
+        found.observed(),
         progress.done(),
         !single
             && !Tree.yes(workload, "spec", "paused")
             && !Tree.text(workload, "spec", "updateStrategy", "type").equals("OnDelete"),
         progress.desired(),
         progress.available(),
-        Math.clamp(progress.desired() - unavailable(workload), 0, progress.available()),
+        Math.clamp(progress.desired() - Workloads.unavailable(workload), 0, progress.available()),
         needed(client, workload),
         failing.size(),
         ready.stream().filter(older).count(),
@@ -91,21 +68,8 @@ public record InspectWorkloadHandler(KubernetesClients clients)
             .map(pod -> new Blocking(pod.getMetadata().getName(), pod.getMetadata().getUid()))
             .toList(),
         PodSymptoms.worst(pods),
-        Releases.of(present, revisions, input.toRevision()),
+        Releases.of(new WorkingRevisions(client, found, clock.instant()), input.toRevision()),
         ManagingTools.of(workload));
-  }
-
-  /** A selector can also fit the pods of a Job or of a canary. */
-  private static boolean belongs(Pod pod, HasMetadata workload, List<Revision> revisions) {
-    String owner = Metadata.ownerOf(pod.getMetadata());
-    return Metadata.ownedBy(pod, workload.getMetadata().getUid())
-        || revisions.stream().anyMatch(one -> owner.equals("ReplicaSet/" + one.name()));
-  }
-
-  private static boolean isOf(Pod pod, Revision revision) {
-    return Stream.of("pod-template-hash", "controller-revision-hash")
-        .map(key -> Tree.text(pod.getMetadata().getLabels(), key))
-        .anyMatch(hash -> !hash.isEmpty() && revision.name().endsWith(hash));
   }
 
   private static String onlyNode(List<Pod> failing, List<Pod> ready) {
@@ -123,21 +87,6 @@ public record InspectWorkloadHandler(KubernetesClients clients)
         .map(pod -> FlatFields.text(pod.getSpec().getNodeName(), FlatFields.NAME))
         .distinct()
         .toList();
-  }
-
-  /** How many pods a rollout may stop at once. A Deployment rounds down, the others up. */
-  private static long unavailable(GenericKubernetesResource workload) {
-    boolean deployment = workload.getKind().equals("Deployment");
-    Object strategy = Tree.map(workload, "spec", deployment ? "strategy" : "updateStrategy");
-    if (Tree.text(strategy, "type").equals("Recreate")) {
-      return Workloads.wanted(workload);
-    }
-    String most = Tree.text(strategy, "rollingUpdate", "maxUnavailable");
-    if (!most.endsWith("%")) {
-      return most.isEmpty() ? 1 : Long.parseLong(most);
-    }
-    long hundredths = Workloads.wanted(workload) * Long.parseLong(most.replace("%", ""));
-    return deployment ? hundredths / 100 : Math.ceilDiv(hundredths, 100);
   }
 
   private static long needed(KubernetesClient client, GenericKubernetesResource workload) {

@@ -24,26 +24,41 @@ final class Releases {
   /**
    * The present release.
    *
-   * @param asked the revision to compare with; 0 for the release before
+   * @param asked the revision to compare with; 0 for the last release that worked
    */
-  static Release of(Revision present, List<Revision> all, long asked) {
+  static Release of(WorkingRevisions working, long asked) {
+    Revision present = working.pods().present();
+    List<Revision> all = working.pods().revisions();
     SortedMap<String, Object> template = released(present);
     Instant at = firstRolledOut(present, all);
-    Optional<Revision> previous =
+    List<Revision> others =
         all.stream()
             .filter(one -> !released(one).equals(template))
-            .filter(one -> asked == 0 || one.number() == asked)
-            .max(Comparator.comparingLong(Revision::number))
-            // After a rollback, the revision before is the release that was taken back.
-            .filter(one -> asked != 0 || !firstRolledOut(one, all).isAfter(at));
+            .sorted(Comparator.comparingLong(Revision::number).reversed())
+            .toList();
+    // After a rollback, the revision before is the release that was taken back.
+    boolean rolledBack = !others.isEmpty() && firstRolledOut(others.getFirst(), all).isAfter(at);
+    Optional<Revision> previous =
+        asked != 0
+            ? others.stream().filter(one -> one.number() == asked).findFirst()
+            : working
+                .last(others)
+                .filter(one -> !firstRolledOut(one, all).isAfter(at))
+                .filter(one -> !rolledBack || working.serves(one));
     if (previous.isEmpty()) {
-      return new Release(present.number(), at, 0, List.of(), List.of(), false);
+      return new Release(present.number(), at, 0, List.of(), List.of(), List.of(), false);
     }
     SortedMap<String, Object> before = released(previous.get());
     return new Release(
         present.number(),
         at,
         previous.get().number(),
+        others.stream()
+            .filter(one -> asked == 0 && one.number() > previous.get().number())
+            .filter(one -> !released(one).equals(before))
+            .map(Revision::number)
+            .limit(20)
+            .toList(),
         Stream.of("initContainers", "containers")
             .flatMap(key -> Tree.maps(before, "spec", key).stream())
             .map(container -> FlatFields.text(Tree.text(container, "image"), FlatFields.TEXT))

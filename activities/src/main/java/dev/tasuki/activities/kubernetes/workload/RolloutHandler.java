@@ -1,18 +1,26 @@
 package dev.tasuki.activities.kubernetes.workload;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.object.Effects;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
+import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout.Input;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout.Output;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Restarts, rolls back, pauses and resumes a workload. */
-public record RolloutHandler(KubernetesClients clients) implements ObjectHandler<Input, Output> {
+public record RolloutHandler(KubernetesClients clients, InstantSource clock)
+    implements ObjectHandler<Input, Output> {
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
@@ -21,18 +29,32 @@ public record RolloutHandler(KubernetesClients clients) implements ObjectHandler
     GenericKubernetesResource read = workload.getToChange(contract().name());
     RolloutChange change =
         RolloutChange.of(input, place, read, attempt, clients.reading(attempt.call()));
+    FreshPods fresh = new FreshPods(clients, attempt, clock, workload);
+    Duration trial = input.op().equals("undo") ? input.trial() : Duration.ZERO;
     if (change.patch().isEmpty()) {
-      return Prepared.nothing(
+      return Prepared.inSteps(
           change.facts(),
-          change.effects(),
-          output(change, change.ours(), read, read),
-          change.ours());
+          change::effects,
+          () -> {
+            RolloutTrial.judge(fresh, trial, place.shown());
+            return new Outcome<>(output(change, change.ours(), read, read), change.ours());
+          });
     }
-    return Prepared.change(
+    TemplateChange sent =
+        Tree.at(change.patch(), "spec", "template").isPresent()
+            ? TemplateChange.of(change.patch(), read, change.revision(), trial, fresh)
+            : new TemplateChange(change.patch(), List.of());
+    List<Text> effects = new ArrayList<>(change.effects());
+    effects.addAll(1, sent.stake());
+    return Prepared.awaited(
             change.facts(),
-            change.effects(),
-            () -> output(change, true, read, workload.merge(read, change.patch(), "")))
-        .rehearsedBy(() -> workload.rehearseMerge(read, change.patch(), ""));
+            Effects.of(effects, List.of()),
+            () -> workload.merge(read, sent.patch(), ""),
+            after -> {
+              RolloutTrial.judge(fresh, trial, place.shown());
+              return new Outcome<>(output(change, true, read, after), true);
+            })
+        .rehearsedBy(() -> workload.rehearseMerge(read, sent.patch(), ""));
   }
 
   private ObjectPlace place(Input input) {

@@ -7,6 +7,7 @@ import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.Resumed;
 import dev.tasuki.activities.kubernetes.read.Listing;
+import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.PodFields;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
@@ -15,11 +16,15 @@ import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources.Input;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources.Output;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,11 +34,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Sets what a container of a workload requests and may use: in its template, or in its pods. */
-public record SetResourcesHandler(KubernetesClients clients)
+public record SetResourcesHandler(KubernetesClients clients, InstantSource clock)
     implements ObjectHandler<Input, Output> {
   private static final String BEFORE = "before";
   private static final int PODS = 500;
-  private static final int SHOWN = 15;
+  private static final int SHOWN = 10;
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
@@ -46,10 +51,12 @@ public record SetResourcesHandler(KubernetesClients clients)
         seen.toChange().isEmpty()
             ? Text.of("nothing", Text.of("resources.already"))
             : seen.effect());
+    effects.addAll(seen.stake());
     effects.addAll(Effects.first(SHOWN, seen.toChange().stream().map(Holder::shown).toList()));
     if (seen.toChange().isEmpty() && earlier.isEmpty()) {
       Output output = output(false, input, seen, seen.before(), seen.version());
-      return Prepared.nothing(seen.facts(attempt), effects, output, false);
+      return Prepared.inSteps(
+          seen.facts(attempt), () -> effects, () -> judged(input, attempt, output));
     }
     Map<String, Object> noted =
         earlier.orElseGet(
@@ -61,8 +68,27 @@ public record SetResourcesHandler(KubernetesClients clients)
                     seen.before().amounts(),
                     "line",
                     seen.effect().english()));
-    return Prepared.change(seen.facts(attempt), effects, () -> send(input, seen, noted, attempt))
+    return Prepared.awaited(
+            seen.facts(attempt),
+            effects,
+            () -> send(input, seen, noted, attempt),
+            output -> judged(input, attempt, output))
         .rehearsedBy(() -> seen.toChange().forEach(Holder::rehearse));
+  }
+
+  private Outcome<Output> judged(Input input, Attempt attempt, Output output) {
+    if (!input.inPlace()) {
+      RolloutTrial.judge(fresh(input, attempt), input.trial(), place(input).shown());
+    }
+    return new Outcome<>(output, output.changed());
+  }
+
+  private FreshPods fresh(Input input, Attempt attempt) {
+    return new FreshPods(clients, attempt, clock, new OneObject(clients, attempt, place(input)));
+  }
+
+  private ObjectPlace place(Input input) {
+    return Workloads.place(contract().name(), input.kind(), input.namespace(), input.name());
   }
 
   private static Output send(Input input, Seen seen, Map<String, Object> noted, Attempt attempt) {
@@ -121,7 +147,12 @@ public record SetResourcesHandler(KubernetesClients clients)
    * @param before of the template, or of the first pod
    */
   private record Seen(
-      String uid, String version, ContainerResources before, List<Holder> toChange, Text effect) {
+      String uid,
+      String version,
+      ContainerResources before,
+      List<Holder> toChange,
+      List<Text> stake,
+      Text effect) {
     /** What has what is wanted is no difference: a lost attempt may have given it. */
     SortedMap<String, Object> facts(Attempt attempt) {
       List<String> holders = toChange.stream().map(holder -> holder.shown().english()).toList();
@@ -135,8 +166,7 @@ public record SetResourcesHandler(KubernetesClients clients)
 
   private Seen see(Input input, Attempt attempt) {
     ContainerResources wanted = ContainerResources.wanted(input);
-    ObjectPlace place =
-        Workloads.place(contract().name(), input.kind(), input.namespace(), input.name());
+    ObjectPlace place = place(input);
     OneObject workload = new OneObject(clients, attempt, place);
     GenericKubernetesResource read = workload.getToChange(contract().name());
     String uid = read.getMetadata().getUid();
@@ -147,12 +177,15 @@ public record SetResourcesHandler(KubernetesClients clients)
     if (!input.inPlace()) {
       Map<String, Object> patch =
           Map.of("spec", Map.of("template", Map.of("spec", wanted.patch(input.container()))));
-      Holder holder = new Holder(place.shown(), workload, read, patch, "", ofTemplate);
+      TemplateChange change =
+          TemplateChange.of(patch, read, 0, input.trial(), fresh(input, attempt));
+      Holder holder = new Holder(place.shown(), workload, read, change.patch(), "", ofTemplate);
       return new Seen(
           uid,
           version,
           ofTemplate,
           ofTemplate.meet(wanted) ? List.of() : List.of(holder),
+          ofTemplate.meet(wanted) ? List.of() : change.stake(),
           Workloads.wanted(read) == 1
               ? Text.of(
                   "resources.rollout.one",
@@ -174,6 +207,7 @@ public record SetResourcesHandler(KubernetesClients clients)
         version,
         pods.isEmpty() ? ofTemplate : pods.getFirst().now(),
         pods.stream().filter(pod -> !pod.now().meet(wanted)).toList(),
+        List.of(),
         Text.of("resources.running", input.container(), wanted.shown(), place.shown()));
   }
 
@@ -194,13 +228,33 @@ public record SetResourcesHandler(KubernetesClients clients)
 
   private Holder holder(Input input, Pod pod, ContainerResources wanted, Attempt attempt) {
     ObjectPlace place = ObjectPlace.of(Kind.POD, input.namespace(), pod.getMetadata().getName());
+    ContainerResources now =
+        ContainerResources.of(Json.tree(pod.getSpec()), input.container(), place.shown());
+    // The kubelet reports the new limit, but leaves the pod's cgroup as it was. An undo, which
+    // lowers the limit, loses nothing by that.
+    if (!now.meet(wanted) && !PodHealth.runs(pod, input.container()) && !lowers(now, wanted)) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID,
+          Text.of("resize.not-running", input.container(), pod.getMetadata().getName()));
+    }
     return new Holder(
         place.shown(),
         new OneObject(clients, attempt, place),
         pod,
         Map.of("spec", wanted.patch(input.container())),
         "resize",
-        ContainerResources.of(Json.tree(pod.getSpec()), input.container(), place.shown()));
+        now);
+  }
+
+  private static boolean lowers(ContainerResources now, ContainerResources wanted) {
+    return memoryLimit(wanted) < memoryLimit(now);
+  }
+
+  private static double memoryLimit(ContainerResources resources) {
+    String limit = resources.amount(ContainerResources.MEMORY_LIMIT);
+    return limit.isEmpty() || limit.equals("none")
+        ? Double.NaN
+        : FlatFields.amount(new Quantity(limit));
   }
 
   private static SortedMap<String, String> texts(SortedMap<String, Object> tree) {

@@ -10,10 +10,11 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What all hands on workloads read of them. */
+/** What all handlers of workloads read of them. */
 final class Workloads {
   private Workloads() {}
 
@@ -55,12 +56,42 @@ final class Workloads {
     };
   }
 
+  /** How many pods a rollout may stop at once. A Deployment rounds down, the others up. */
+  static long unavailable(GenericKubernetesResource workload) {
+    boolean deployment = workload.getKind().equals("Deployment");
+    Object strategy = Tree.map(workload, "spec", deployment ? "strategy" : "updateStrategy");
+    if (Tree.text(strategy, "type").equals("Recreate")) {
+      return Workloads.wanted(workload);
+    }
+    String most = Tree.text(strategy, "rollingUpdate", "maxUnavailable");
+    if (!most.endsWith("%")) {
+      return most.isEmpty() ? 1 : Long.parseLong(most);
+    }
+    long hundredths = Workloads.wanted(workload) * Long.parseLong(most.replace("%", ""));
+    return deployment ? hundredths / 100 : Math.ceilDiv(hundredths, 100);
+  }
+
+  /** {@code RollingUpdate}, {@code Recreate} or {@code OnDelete}. */
+  static String strategy(GenericKubernetesResource workload) {
+    return Tree.text(workload, "spec", "strategy", "type")
+        + Tree.text(workload, "spec", "updateStrategy", "type");
+  }
+
+  /** Whether it is a Deployment that can start a fresh pod before it stops an old one. */
+  static boolean surges(GenericKubernetesResource workload) {
+    return Tree.text(workload, "spec", "strategy", "rollingUpdate", "maxSurge")
+        .matches("0*[1-9][0-9]*%?");
+  }
+
+  /** A pattern for the names that the API server generates for the pods of this owner. */
+  static String generated(String owner) {
+    String prefix = owner + "-";
+    return Pattern.quote(prefix.substring(0, Math.min(prefix.length(), 58))) + "[a-z0-9]{5}";
+  }
+
   /** How its pods are replaced when its template changes. */
   static Text manner(GenericKubernetesResource workload) {
-    String type =
-        Tree.text(workload, "spec", "strategy", "type")
-            + Tree.text(workload, "spec", "updateStrategy", "type");
-    return switch (type) {
+    return switch (strategy(workload)) {
       case "OnDelete" -> Text.of("each-when-somebody");
       case "Recreate" -> Text.of("all-at-once");
       default -> Text.of("few-at-time");

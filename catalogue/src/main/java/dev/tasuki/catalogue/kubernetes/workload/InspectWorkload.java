@@ -25,6 +25,7 @@ public final class InspectWorkload {
               "Finds a workload, and says why its pods fail, what its last release changed and who manages it.")
           .onCluster()
           .rbac("", "pods", "get", "list")
+          .rbac("", "events", "list")
           .rbac("apps", "deployments", "get", "list")
           .rbac("apps", "statefulsets", "get", "list")
           .rbac("apps", "daemonsets", "get", "list")
@@ -168,9 +169,14 @@ public final class InspectWorkload {
           Instant at,
       @Describe(
               value =
-                  "The revision to go back to; 0 if it is not kept, or if the last change was itself a rollback.",
+                  "The last revision that worked, to go back to; 0 if it is not kept, or if the last change was itself a rollback.",
               example = "40")
           long previous,
+      @Describe(
+              value = "Later revisions that are passed over, since their pods did not serve.",
+              example = "[ 39 ]")
+          @Bounds(max = "20")
+          List<Long> passedOver,
       @Describe(value = "The images of that revision.", example = "[ registry.example/api:1.7 ]")
           @Bounds(max = "50")
           List<String> previousImages,
@@ -184,6 +190,7 @@ public final class InspectWorkload {
               example = "false")
           boolean forwardOnly) {
     public Release {
+      passedOver = List.copyOf(passedOver);
       previousImages = List.copyOf(previousImages);
       differences = List.copyOf(differences);
     }

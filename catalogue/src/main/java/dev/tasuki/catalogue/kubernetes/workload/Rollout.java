@@ -16,8 +16,11 @@ import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import dev.tasuki.catalogue.Variants;
 import dev.tasuki.catalogue.kubernetes.Kind;
+import dev.tasuki.catalogue.kubernetes.Times;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * {@code kubernetes.rollout}: what {@code kubectl rollout} does to a workload.
@@ -59,6 +62,9 @@ public final class Rollout {
           .rbac("apps", "daemonsets", "get", "patch")
           .rbac("apps", "replicasets", "list")
           .rbac("apps", "controllerrevisions", "list")
+          .rbac("", "pods", "list")
+          .rbac("", "pods/log", "get")
+          .rbac("", "configmaps", "get")
           .approvalRestsOn(UID, REVISION, TEMPLATE)
           .manual(
               "kubectl rollout ${input.op} ${input.kind}/${input.name} --namespace=${input.namespace}")
@@ -77,10 +83,9 @@ public final class Rollout {
       all.add(
           of(kind, "undo", "get", "patch")
               .permissions(
-                  rule(kind, "get", "patch"),
-                  kind == Kind.DEPLOYMENT
-                      ? rule(Kind.REPLICA_SET, "list")
-                      : new Permission.Rbac("apps", "controllerrevisions", List.of("list")))
+                  Stream.concat(Stream.of(rule(kind, "get", "patch")), Restart.toWatch(kind))
+                      .toArray(Permission[]::new))
+              .timing(Times.OF_TRIAL)
               .approvalRestsOn(UID, REVISION, TEMPLATE)
               .summary("Brings the template of an earlier revision back.")
               .manual(
@@ -136,7 +141,19 @@ public final class Rollout {
               example = "0")
           @Preset("0")
           @Bounds(min = "0", max = "1000000")
-          long toRevision) {}
+          long toRevision,
+      @Describe(
+              value =
+                  "Only for `undo`: how long a fresh pod must stay Ready before serving pods are replaced; 0s for no trial.",
+              example = "1m")
+          @Preset("0s")
+          @Bounds(min = "0s", max = "10m")
+          Duration trial) {
+    /** Without a trial. */
+    public Input(String op, String kind, String namespace, String name, long toRevision) {
+      this(op, kind, namespace, name, toRevision, Duration.ZERO);
+    }
+  }
 
   @TypeName("kubernetes.Rollout.Output")
   public record Output(

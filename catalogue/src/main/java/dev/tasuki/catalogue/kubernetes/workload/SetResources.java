@@ -14,6 +14,8 @@ import dev.tasuki.catalogue.Targets;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.Variant;
 import dev.tasuki.catalogue.kubernetes.Kind;
+import dev.tasuki.catalogue.kubernetes.Times;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -39,12 +41,17 @@ public final class SetResources {
           .onCluster()
           .risk(Risk.DISRUPTIVE)
           .repeat(Repeat.SAFE)
+          .timing(Times.OF_TRIAL)
           .dryRun(Fidelity.FULL)
           .rbac("apps", "deployments", "get", "patch")
           .rbac("apps", "statefulsets", "get", "patch")
           .rbac("apps", "daemonsets", "get", "patch")
           .rbac("", "pods", "list")
           .rbac("", "pods/resize", "patch")
+          .rbac("apps", "replicasets", "list")
+          .rbac("apps", "controllerrevisions", "list")
+          .rbac("", "pods/log", "get")
+          .rbac("", "configmaps", "get")
           .approvalRestsOn(UID, RESOURCES)
           .manual(
               "kubectl set resources ${input.kind}/${input.name} --namespace=${input.namespace} --containers=${input.container} --requests=cpu=${input.cpuRequest},memory=${input.memoryRequest} --limits=cpu=${input.cpuLimit},memory=${input.memoryLimit}")
@@ -59,9 +66,13 @@ public final class SetResources {
             kind ->
                 Variant.when("kind", kind.word())
                     .permissions(
-                        new Permission.Rbac("apps", kind.resource(), List.of("get", "patch")),
-                        new Permission.Rbac("", "pods", List.of("list")),
-                        new Permission.Rbac("", "pods/resize", List.of("patch"))))
+                        Stream.concat(
+                                Stream.of(
+                                    new Permission.Rbac(
+                                        "apps", kind.resource(), List.of("get", "patch")),
+                                    new Permission.Rbac("", "pods/resize", List.of("patch"))),
+                                Restart.toWatch(kind))
+                            .toArray(Permission[]::new)))
         .toList();
   }
 
@@ -100,7 +111,38 @@ public final class SetResources {
                   "Change the running pods alone, in place, until the next rollout; else the template, and the workload rolls.",
               example = "true")
           @Preset("false")
-          boolean inPlace) {}
+          boolean inPlace,
+      @Describe(
+              value =
+                  "Not in place: how long a fresh pod must stay Ready before serving pods are replaced; 0s for no trial.",
+              example = "1m")
+          @Preset("0s")
+          @Bounds(min = "0s", max = "10m")
+          Duration trial) {
+    /** Without a trial. */
+    public Input(
+        String kind,
+        String namespace,
+        String name,
+        String container,
+        String memoryRequest,
+        String memoryLimit,
+        String cpuRequest,
+        String cpuLimit,
+        boolean inPlace) {
+      this(
+          kind,
+          namespace,
+          name,
+          container,
+          memoryRequest,
+          memoryLimit,
+          cpuRequest,
+          cpuLimit,
+          inPlace,
+          Duration.ZERO);
+    }
+  }
 
   @TypeName("kubernetes.SetResources.Output")
   public record Output(

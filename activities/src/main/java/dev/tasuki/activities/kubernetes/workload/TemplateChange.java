@@ -1,0 +1,60 @@
+package dev.tasuki.activities.kubernetes.workload;
+
+import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A patch of a workload's template, with what protects the pods that it replaces.
+ *
+ * @param stake tells approvers how many serving pods these are
+ */
+record TemplateChange(Map<String, Object> patch, List<Text> stake) {
+
+  /**
+   * Adds a trial to the patch, if one is asked for and serving pods depend on it.
+   *
+   * @param revision whose template the patch brings back; 0 for a new one
+   */
+  static TemplateChange of(
+      Map<String, Object> patch,
+      GenericKubernetesResource read,
+      long revision,
+      Duration trial,
+      FreshPods fresh) {
+    if (!trial.isPositive()) {
+      // Pods are not listed, since roles that were made for a change without a trial may not.
+      long ready =
+          Tree.number(read, "status", "readyReplicas") + Tree.number(read, "status", "numberReady");
+      return new TemplateChange(
+          RolloutTrial.end(patch, read), List.of(Text.of("stake.pods", ready)));
+    }
+    KubernetesClient client = fresh.clients().reading(fresh.attempt().call());
+    WorkloadPods pods = WorkloadPods.of(client, read);
+    Instant now = fresh.clock().instant();
+    List<Pod> serving = pods.serving(now);
+    List<Pod> replaced = serving.stream().filter(pod -> !isOf(pod, revision, pods)).toList();
+    List<Text> stake = new ArrayList<>(List.of(Text.of("stake.pods", replaced.size())));
+    // A revision whose pods serve needs no trial.
+    boolean tried = replaced.size() == serving.size() && RolloutTrial.possible(pods, trial, now);
+    if (tried) {
+      stake.add(Text.of("stake.trial", trial.toSeconds()));
+    }
+    stake.addAll(ChangedConfigMaps.since(client, serving));
+    return new TemplateChange(
+        tried ? RolloutTrial.begin(patch, pods, trial, true, now) : RolloutTrial.end(patch, read),
+        stake);
+  }
+
+  private static boolean isOf(Pod pod, long revision, WorkloadPods pods) {
+    return pods.revisions().stream()
+        .anyMatch(one -> one.number() == revision && WorkloadPods.isOf(pod, one));
+  }
+}

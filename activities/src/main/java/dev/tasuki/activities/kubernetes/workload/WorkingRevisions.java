@@ -1,0 +1,77 @@
+package dev.tasuki.activities.kubernetes.workload;
+
+import dev.tasuki.activities.kubernetes.read.Listing;
+import dev.tasuki.activities.kubernetes.view.PodFields;
+import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.activities.kubernetes.workload.Revisions.Revision;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Picks the last revision that worked. Kubernetes does not record that, so it goes by the pods that
+ * still serve, then by what a StatefulSet last rolled out, then by the pods that have failed.
+ */
+record WorkingRevisions(KubernetesClient client, WorkloadPods pods, Instant now) {
+  private static final int EVENTS = 5_000;
+
+  /**
+   * The one to go back to; the newest if none is known to be better.
+   *
+   * @param earlier the newest first
+   */
+  Optional<Revision> last(List<Revision> earlier) {
+    if (earlier.size() < 2) {
+      return earlier.stream().findFirst();
+    }
+    String rolledOut = Tree.text(pods.workload(), "status", "currentRevision");
+    return earlier.stream()
+        .filter(this::serves)
+        .findFirst()
+        .or(() -> earlier.stream().filter(one -> one.name().equals(rolledOut)).findFirst())
+        .or(() -> withoutFailures(earlier))
+        .or(() -> earlier.stream().findFirst());
+  }
+
+  boolean serves(Revision revision) {
+    return pods.serving(now).stream().anyMatch(pod -> WorkloadPods.isOf(pod, revision));
+  }
+
+  private Optional<Revision> withoutFailures(List<Revision> earlier) {
+    List<String> backedOff = backedOff();
+    return earlier.stream().filter(one -> !failed(one, backedOff)).findFirst();
+  }
+
+  private boolean failed(Revision revision, List<String> backedOff) {
+    List<Pod> own = pods.live().stream().filter(pod -> WorkloadPods.isOf(pod, revision)).toList();
+    return own.stream().anyMatch(pod -> !PodFields.ready(pod) && PodHealth.failed(pod))
+        || backedOff.stream()
+            .anyMatch(Pattern.compile(Workloads.generated(revision.name())).asMatchPredicate());
+  }
+
+  /** Events outlive their pods by an hour. Roles from before they were read give none. */
+  private List<String> backedOff() {
+    try {
+      return Listing.all(
+              client.v1().events().inNamespace(pods.workload().getMetadata().getNamespace()),
+              "involvedObject.kind=Pod,reason=BackOff",
+              "",
+              EVENTS)
+          .stream()
+          .map(Event::getInvolvedObject)
+          .map(pod -> String.valueOf(pod.getName()))
+          .toList();
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      return List.of();
+    }
+  }
+}
