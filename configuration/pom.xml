@@ -20,6 +20,10 @@
       <groupId>dev.tasuki</groupId>
       <artifactId>incidents</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-toml</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

@@ -5,7 +5,6 @@ import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.TasukiConfiguration.Links;
 import dev.tasuki.configuration.TasukiConfiguration.Listen;
 import dev.tasuki.configuration.TasukiConfiguration.People;
-import dev.tasuki.configuration.TasukiConfiguration.Temporal;
 import dev.tasuki.configuration.alert.StormsReader;
 import dev.tasuki.configuration.incident.IncidentsReader;
 import dev.tasuki.configuration.incident.OnCallScheduleReader;
@@ -26,6 +25,7 @@ import dev.tasuki.configuration.targets.Environments;
 import dev.tasuki.configuration.targets.PodWorkReader;
 import dev.tasuki.configuration.targets.RingsReader;
 import dev.tasuki.configuration.targets.TargetsReader;
+import dev.tasuki.configuration.temporal.TemporalReader;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.problem.Place;
@@ -47,7 +47,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * Reads {@code tasuki.yml}: everything that is wrong with it at once, each with its place. Its form
@@ -63,8 +62,6 @@ public final class ConfigurationReader {
   private static final int WORKER_MANAGEMENT_PORT = 9091;
 
   private static final int LAST_PORT = 65_535;
-  private static final Pattern ADDRESS =
-      Pattern.compile("(?:[^\\s:/]+|\\[[0-9a-fA-F:]+]):(\\d{1,5})");
   public static final ValueForm<Integer> PORT =
       ValueForm.number(5, 1, LAST_PORT, "port", "write a number from 1 to " + LAST_PORT);
   private static final ValueForm<Integer> CACHED_RUNS =
@@ -176,13 +173,12 @@ public final class ConfigurationReader {
     Keys keys = in.section("keys", KeysReader::keys);
     ZoneId zone = in.value("zone", ValueForms.ZONE).orElse(ZoneOffset.UTC);
     People people = in.section("people", section -> MembersReader.people(section, zone));
-    Optional<Path> evidence =
-        in.section("evidence", store -> store.value("folder", ValueForms::path));
+    EvidenceSettings evidence = in.section("evidence", EvidenceSettings::read);
     OutboundReader.Section outbound =
         in.section("outbound", section -> OutboundReader.outbound(section, variables));
     TasukiConfiguration read =
         new TasukiConfiguration(
-            in.section("temporal", ConfigurationReader::temporal),
+            in.section("temporal", section -> TemporalReader.temporal(section, variables)),
             in.section("links", links -> links(links, starter)),
             bundled ? List.of() : in.values("runbooks", ValueForms::path),
             Optional.of(in.yaml().texts("shipped").stream().map(Scalar::text).toList())
@@ -207,7 +203,8 @@ public final class ConfigurationReader {
             in.optional(
                 "journal",
                 journal ->
-                    JournalSettingsReader.journal(journal, keys, evidence, outbound.settings())),
+                    JournalSettingsReader.journal(
+                        journal, keys, evidence.folder(), outbound.settings())),
             in.yaml().word("language", LANGUAGES).orElse(Locale.ENGLISH),
             zone,
             bundled
@@ -229,19 +226,6 @@ public final class ConfigurationReader {
           "add the public key of who reviews: tasuki keys new --reviewing");
     }
     return read;
-  }
-
-  private static Temporal temporal(Binder in) {
-    return new Temporal(
-        in.value("address", ConfigurationReader::address).orElse("localhost:7233"),
-        in.yaml().text("namespace").orElse("default"));
-  }
-
-  private static Optional<String> address(Scalar value, Binder in) {
-    var address = ADDRESS.matcher(value.text());
-    return address.matches() && Integer.parseInt(address.group(1)) <= LAST_PORT
-        ? Optional.of(value.text())
-        : in.isNo(value, "address", "write host:port, such as localhost:7233");
   }
 
   private static Links links(Binder in, Listen starter) {

@@ -62,16 +62,28 @@ final class JournalSettingsReader {
   }
 
   private static JournalSettings.InS3 s3(Binder in, OutboundSettings outbound) {
-    boolean fixed = in.has("access-key-id") || in.has("secret-access-key");
+    EvidenceSettings.Bucket bucket = bucket(in, "journal");
     return new JournalSettings.InS3(
-        in.required("bucket", BUCKET).orElse(""),
-        in.value("prefix", PREFIX).orElse("journal"),
-        in.required("region", ValueForms.REGION).orElse(""),
+        bucket.name(),
+        bucket.prefix(),
+        bucket.region(),
         Duration.ofDays(in.required("retain-days", DAYS).orElse(1)),
+        bucket.endpoint(),
+        bucket.accessKeyId(),
+        bucket.secretAccessKey(),
+        outbound);
+  }
+
+  /** The keys that the buckets of the journal and of the payload store have alike. */
+  static EvidenceSettings.Bucket bucket(Binder in, String usualPrefix) {
+    boolean fixed = in.has("access-key-id") || in.has("secret-access-key");
+    return new EvidenceSettings.Bucket(
+        in.required("bucket", BUCKET).orElse(""),
+        in.value("prefix", PREFIX).orElse(usualPrefix),
+        in.required("region", ValueForms.REGION).orElse(""),
         in.value("endpoint", ValueForms::baseUrl),
         fixed ? Optional.of(secret(in, "access-key-id")) : Optional.empty(),
-        fixed ? Optional.of(secret(in, "secret-access-key")) : Optional.empty(),
-        outbound);
+        fixed ? Optional.of(secret(in, "secret-access-key")) : Optional.empty());
   }
 
   private static JournalSettings.InPostgresql postgresql(Binder in) {

@@ -22,6 +22,7 @@ import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.configuration.targets.Guarded;
 import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.configuration.targets.Ring;
+import dev.tasuki.configuration.temporal.TemporalAccess;
 import dev.tasuki.runs.breaker.Storms;
 import dev.tasuki.runs.signed.BreakGlass;
 import dev.tasuki.runs.signed.ContainFirst;
@@ -46,8 +47,7 @@ import java.util.stream.Stream;
  * @param shipped the shipped runbooks and categories that can be started; absent: all
  * @param bundle file, absolute, of the reviewed bundle that stands in the place of folders
  * @param pagerApi base URL of PagerDuty's events, without slash at its end
- * @param evidence folder, absolute, of the payload store, one for starter and workers; absent:
- *     steps with evidence fail, and answers are at most 64 KiB
+ * @param evidence the payload store, one for starter and workers
  * @param links public base URLs for users: of the Temporal Web UI and of the starter
  * @param language of what many users read at one place, Slack and the Temporal Web UI: English or
  *     Japanese
@@ -70,7 +70,7 @@ public record TasukiConfiguration(
     SortedMap<String, Integration> alerts,
     WorkerSettings worker,
     Listen starter,
-    Optional<Path> evidence,
+    EvidenceSettings evidence,
     Keys keys,
     Optional<JournalSettings> journal,
     Locale language,
@@ -113,7 +113,11 @@ public record TasukiConfiguration(
   }
 
   /** Where Temporal is: {@code host:port} and namespace. */
-  public record Temporal(String address, String namespace) {}
+  public record Temporal(String address, String namespace, TemporalAccess access) {
+    public Temporal(String address, String namespace) {
+      this(address, namespace, TemporalAccess.OPEN);
+    }
+  }
 
   public record Links(String temporalUi, String starter) {}
 

@@ -9,6 +9,7 @@ import dev.tasuki.configuration.JournalSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runs.signature.SigningKeys;
@@ -129,6 +130,7 @@ final class DoctorIT {
         configuration,
         secrets,
         SharedJournal.of(configuration, secrets),
+        PayloadStores.of(configuration, secrets).store(),
         temporal.client().getWorkflowServiceStubs());
   }
 

@@ -13,6 +13,7 @@ import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.runbook.library.Bundle;
 import dev.tasuki.runbook.library.BundleFile;
+import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
@@ -211,7 +212,11 @@ final class UnattendedSandbox implements AutoCloseable {
             .orElseThrow();
     return WorkflowClient.newInstance(
             temporal,
-            HistoryProtection.of(configuration, Secrets.ofThisProcess(), (_, _) -> {})
+            HistoryProtection.of(
+                    configuration,
+                    Secrets.ofThisProcess(),
+                    configuration.evidence().folder().map(PayloadFolder::new),
+                    (_, _) -> {})
                 .clientOptions()
                 .build())
         .newUntypedWorkflowStub(stub.getOptions().orElseThrow().getWorkflowId())

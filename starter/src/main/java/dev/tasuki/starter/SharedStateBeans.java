@@ -3,6 +3,7 @@ package dev.tasuki.starter;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.Journals;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.protocol.journal.UsedIds;
 import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
@@ -13,6 +14,7 @@ import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
+import jakarta.inject.Singleton;
 
 /**
  * What a starter follows from its start: the ids in the journal, takeovers of shifts, and the other
@@ -20,6 +22,12 @@ import io.temporal.serviceclient.WorkflowServiceStubs;
  */
 @Factory
 final class SharedStateBeans {
+  @Singleton
+  @Bean(preDestroy = "close")
+  PayloadStores payloads(TasukiConfiguration configuration, Secrets secrets) {
+    return PayloadStores.of(configuration, secrets);
+  }
+
   @Context
   @Bean(preDestroy = "close")
   UsedIds usedIds(TasukiConfiguration configuration, Secrets secrets) {
@@ -36,13 +44,17 @@ final class SharedStateBeans {
   @Context
   @Bean(preDestroy = "close")
   SharingWatch sharing(
-      TasukiConfiguration configuration, Secrets secrets, WorkflowServiceStubs temporal) {
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      PayloadStores payloads,
+      WorkflowServiceStubs temporal) {
     return new SharingWatch(
         SharingCheckup.Member.STARTER,
         configuration.starter().managementPort(),
         configuration,
         secrets,
         SharedJournal.of(configuration, secrets),
+        payloads.store(),
         temporal);
   }
 }

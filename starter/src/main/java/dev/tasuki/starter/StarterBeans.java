@@ -5,6 +5,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalledSwitches;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.pause.SwitchboardCopies;
@@ -147,12 +148,14 @@ final class StarterBeans {
   @Singleton
   TemporalSwitches switches(
       TasukiConfiguration configuration,
+      PayloadStores payloads,
       Secrets secrets,
       Journal journal,
       WorkflowClient client,
       Clock clock) {
     SwitchboardCopies copies = JournalledSwitches.of(configuration, secrets, journal, clock);
-    return new TemporalSwitches(new SwitchesRecovery(client, configuration, copies, clock));
+    return new TemporalSwitches(
+        new SwitchesRecovery(client, configuration, copies, payloads.store(), clock));
   }
 
   @Singleton
@@ -260,6 +263,7 @@ final class StarterBeans {
   @Bean(preDestroy = "close")
   Readiness readiness(
       TasukiConfiguration configuration,
+      PayloadStores payloads,
       Runbooks runbooks,
       WorkflowServiceStubs temporal,
       Journal journal,
@@ -268,6 +272,14 @@ final class StarterBeans {
       SocketWatch socket,
       HistoryProtection protection) {
     return new Readiness(
-        configuration, runbooks, temporal, journal, sharing, switches, socket, protection);
+        configuration,
+        payloads,
+        runbooks,
+        temporal,
+        journal,
+        sharing,
+        switches,
+        socket,
+        protection);
   }
 }

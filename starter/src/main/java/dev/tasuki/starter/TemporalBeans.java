@@ -3,14 +3,15 @@ package dev.tasuki.starter;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.Journals;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.ClosedRuns;
 import dev.tasuki.starter.run.JournaledAttempts;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.run.listing.SearchableNamespace;
 import dev.tasuki.workflows.history.HistoryProtection;
-import dev.tasuki.workflows.namespace.Namespace;
 import dev.tasuki.workflows.namespace.NamespaceAttributes;
+import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.client.WorkflowClient;
@@ -34,11 +35,11 @@ final class TemporalBeans {
 
   @Singleton
   @Bean(preDestroy = "shutdownNow")
-  WorkflowServiceStubs stubs(TasukiConfiguration configuration) {
+  WorkflowServiceStubs stubs(TasukiConfiguration configuration, Secrets secrets) {
     RpcRetryOptions retries =
         RpcRetryOptions.newBuilder().setExpiration(CALL).validateBuildWithDefaults();
     return WorkflowServiceStubs.newServiceStubs(
-        Namespace.connection(configuration.temporal())
+        TemporalConnection.options(configuration, secrets)
             .setRpcTimeout(CALL)
             .setRpcQueryTimeout(CALL)
             .setRpcRetryOptions(retries)
@@ -47,9 +48,13 @@ final class TemporalBeans {
   }
 
   @Singleton
-  HistoryProtection protection(TasukiConfiguration configuration, Secrets secrets, Audit audit) {
+  HistoryProtection protection(
+      TasukiConfiguration configuration, Secrets secrets, PayloadStores payloads, Audit audit) {
     return HistoryProtection.of(
-        configuration, secrets, (run, why) -> audit.refused("history", "temporal", run, why));
+        configuration,
+        secrets,
+        payloads.payloads(),
+        (run, why) -> audit.refused("history", "temporal", run, why));
   }
 
   @Singleton

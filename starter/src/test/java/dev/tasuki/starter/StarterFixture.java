@@ -1,6 +1,7 @@
 package dev.tasuki.starter;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.configuration.EvidenceSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
 import dev.tasuki.configuration.WorkerSettings;
@@ -334,7 +335,7 @@ final class StarterFixture implements AutoCloseable {
         alerts,
         new WorkerSettings("127.0.0.1", Ports.free(), List.of("default"), Optional.empty(), 10),
         new TasukiConfiguration.Listen("127.0.0.1", Ports.free(), Ports.free()),
-        Optional.empty(),
+        EvidenceSettings.NONE,
         keys(),
         Optional.empty(),
         Locale.ENGLISH,

@@ -47,13 +47,13 @@ import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalledSwitches;
 import dev.tasuki.journal.store.Journals;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.UsedIds;
 import dev.tasuki.protocol.policy.CurrentApprovers;
 import dev.tasuki.protocol.policy.GatePolicies;
 import dev.tasuki.runs.pause.SwitchboardCopies;
-import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.slack.run.Mentions;
@@ -165,6 +165,7 @@ final class HandlerFactory {
   @Bean(preDestroy = "close")
   SwitchWatch switches(
       TasukiConfiguration configuration,
+      PayloadStores payloads,
       Secrets secrets,
       Journal journal,
       Verifier verifier,
@@ -172,7 +173,8 @@ final class HandlerFactory {
     InstantSource clock = InstantSource.system();
     SwitchboardCopies copies = JournalledSwitches.of(configuration, secrets, journal, clock);
     return new SwitchWatch(
-        new TemporalSwitchboard(new SwitchesRecovery(client, configuration, copies, clock)),
+        new TemporalSwitchboard(
+            new SwitchesRecovery(client, configuration, copies, payloads.store(), clock)),
         new PauseMemory(verifier),
         new FreezeCalendar(List.copyOf(configuration.freezes().values()), verifier, clock),
         new StepTargets(configuration)::find,
@@ -182,6 +184,7 @@ final class HandlerFactory {
   @Singleton
   ActionActivity handlers(
       TasukiConfiguration configuration,
+      PayloadStores payloads,
       Secrets secrets,
       ConfiguredClusters clusters,
       ConfiguredAccounts accounts,
@@ -195,7 +198,7 @@ final class HandlerFactory {
       Verifier verifier,
       IncidentsOfRuns incidents,
       MoreHands more) {
-    Optional<PayloadStore> store = configuration.evidence().map(PayloadFolder::new);
+    Optional<PayloadStore> store = payloads.payloads();
     PodWorks works = new PodWorks(configuration.pods(), store);
     List<EngineActivity<?, ?>> engine = new ArrayList<>();
     engine.add(new AskForPolicy(configuration, new PresentSeverities(configuration, incidents)));

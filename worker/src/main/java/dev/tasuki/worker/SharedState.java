@@ -3,6 +3,7 @@ package dev.tasuki.worker;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.Journals;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.protocol.journal.UsedIds;
 import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
@@ -11,10 +12,17 @@ import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.serviceclient.WorkflowServiceStubs;
+import jakarta.inject.Singleton;
 
 /** What a worker follows from its start: the ids in the journal, and the other processes. */
 @Factory
 final class SharedState {
+  @Singleton
+  @Bean(preDestroy = "close")
+  PayloadStores payloads(TasukiConfiguration configuration, Secrets secrets) {
+    return PayloadStores.of(configuration, secrets);
+  }
+
   @Context
   @Bean(preDestroy = "close")
   UsedIds usedIds(TasukiConfiguration configuration, Secrets secrets) {
@@ -24,13 +32,17 @@ final class SharedState {
   @Context
   @Bean(preDestroy = "close")
   SharingWatch sharing(
-      TasukiConfiguration configuration, Secrets secrets, WorkflowServiceStubs temporal) {
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      PayloadStores payloads,
+      WorkflowServiceStubs temporal) {
     return new SharingWatch(
         SharingCheckup.Member.WORKER,
         configuration.worker().managementPort(),
         configuration,
         secrets,
         SharedJournal.of(configuration, secrets),
+        payloads.store(),
         temporal);
   }
 }

@@ -4,11 +4,12 @@ import com.uber.m3.tally.RootScopeBuilder;
 import com.uber.m3.tally.Scope;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.SignedEntries;
 import dev.tasuki.workflows.history.HistoryProtection;
-import dev.tasuki.workflows.namespace.Namespace;
+import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micronaut.context.annotation.Bean;
@@ -42,18 +43,19 @@ final class TemporalClients {
 
   @Singleton
   @Bean(preDestroy = "shutdownNow")
-  WorkflowServiceStubs stubs(TasukiConfiguration configuration, Scope scope) {
+  WorkflowServiceStubs stubs(TasukiConfiguration configuration, Secrets secrets, Scope scope) {
     return WorkflowServiceStubs.newServiceStubs(
-        Namespace.connection(configuration.temporal()).setMetricsScope(scope).build());
+        TemporalConnection.options(configuration, secrets).setMetricsScope(scope).build());
   }
 
   /** The same refusal is journalled once a minute, so that nobody floods the journal by it. */
   @Singleton
   HistoryProtection protection(
-      TasukiConfiguration configuration, Secrets secrets, Journal journal) {
+      TasukiConfiguration configuration, Secrets secrets, PayloadStores payloads, Journal journal) {
     return HistoryProtection.of(
         configuration,
         secrets,
+        payloads.payloads(),
         (run, why) -> {
           LOG.warn(
               "{}: {} (run \"{}\")", why.error().id(), why.getMessage(), JournalEntry.line(run));

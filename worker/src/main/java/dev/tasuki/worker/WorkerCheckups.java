@@ -7,13 +7,13 @@ import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.reload.FileState;
 import dev.tasuki.journal.store.JournalCheckup;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.CheckupRounds;
 import dev.tasuki.protocol.doctor.Checkups;
 import dev.tasuki.protocol.doctor.ConfigurationHealth;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
-import dev.tasuki.protocol.doctor.PayloadCheckup;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.worker.pause.SwitchWatch;
 import dev.tasuki.workflows.history.HistoryProtection;
@@ -51,6 +51,7 @@ final class WorkerCheckups {
 
   WorkerCheckups(
       TasukiConfiguration configuration,
+      PayloadStores payloads,
       WorkflowServiceStubs temporal,
       Journal journal,
       ConfiguredClusters clusters,
@@ -64,10 +65,10 @@ final class WorkerCheckups {
     this.needed =
         new CheckupRounds(
             checkups,
-            List.of(
-                new PayloadCheckup(configuration.evidence(), Locale.ENGLISH),
-                JournalCheckup.of(journal),
-                protection.checkup()),
+            Stream.concat(
+                    payloads.checkups(Locale.ENGLISH).stream(),
+                    Stream.of(JournalCheckup.of(journal), protection.checkup()))
+                .toList(),
             WorkerCheckups::warn);
     List<Checkup> others = new ArrayList<>();
     others.add(

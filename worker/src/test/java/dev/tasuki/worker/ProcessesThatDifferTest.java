@@ -7,6 +7,7 @@ import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.Journals;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runs.signature.HistoryKey;
@@ -104,6 +105,7 @@ final class ProcessesThatDifferTest {
         configuration,
         secrets,
         SharedJournal.of(configuration, secrets),
+        PayloadStores.of(configuration, secrets).store(),
         new ProcessReports() {
           @Override
           public List<String> read() {

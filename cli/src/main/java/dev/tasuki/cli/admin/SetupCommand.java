@@ -6,10 +6,15 @@ import dev.tasuki.cli.SecretFile;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.configuration.secret.Keys;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.journal.store.PayloadCopy;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.doctor.OperatorLines;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.view.RunAttribute;
+import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,14 +57,37 @@ public final class SetupCommand extends ConfiguredCommand {
     for (Path folder : configuration.runbooks()) {
       folder(folder, false);
     }
-    Optional<Path> store = configuration.evidence();
-    if (store.isPresent()) {
+    Optional<Path> store = configuration.evidence().folder();
+    boolean copied = true;
+    if (store.isPresent() && configuration.evidence().s3().isPresent()) {
+      copied = copy(store.get(), configuration);
+    } else if (store.isPresent()) {
       folder(store.get(), true);
     }
     if (!created.isEmpty() && DoctorText.ROOT.equals(System.getProperty("user.name"))) {
       tell("setup.root", String.join(" ", created));
     }
-    return ApplicationCommand.exit(work(Program.NAMESPACE_SETUP, HEAP, List.of(file.toString())));
+    ExitCode temporal =
+        ApplicationCommand.exit(work(Program.NAMESPACE_SETUP, HEAP, List.of(file.toString())));
+    return copied ? temporal : ExitCode.NO;
+  }
+
+  /** Whether the bucket has everything that the folder has. */
+  private boolean copy(Path folder, TasukiConfiguration configuration) {
+    tell("setup.copy.begins", folder);
+    try (PayloadStores payloads =
+        PayloadStores.of(configuration, Secrets.of(terminal().environment()))) {
+      PayloadCopy.Result result = payloads.copyToBucket().orElseThrow();
+      result.damaged().forEach(file -> tell("setup.copy.damaged", file));
+      tell("setup.copy.counts", result.copied(), result.alreadyThere());
+      if (result.damaged().isEmpty()) {
+        tell("setup.copy.done");
+      }
+      return result.damaged().isEmpty();
+    } catch (IOException e) {
+      tell("setup.copy.failed", Sentences.in(CauseText.ofFile(e), terminal().language()));
+      return false;
+    }
   }
 
   private String lines(OperatorLines temporal) {

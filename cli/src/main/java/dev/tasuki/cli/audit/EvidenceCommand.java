@@ -7,10 +7,12 @@ import dev.tasuki.cli.Output;
 import dev.tasuki.cli.OutputCommand;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.bundle.BundledRun;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.journal.bundle.EvidenceCheck;
 import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
@@ -49,20 +51,14 @@ public final class EvidenceCommand extends CommandGroup {
     @Option(
         names = "--payloads",
         paramLabel = "FOLDER",
-        description = "The folder of sealed outputs. Default: evidence.folder in tasuki.yml.")
+        description = "The folder of sealed outputs. Default: the payload store in tasuki.yml.")
     Optional<Path> payloads = Optional.empty();
 
     @Override
     ExitCode read(JournalStore store, Optional<TasukiConfiguration> configuration)
         throws IOException {
       Path file = out.orElseGet(() -> Path.of(run.replaceAll("[^\\w-]", "_") + ".zip"));
-      EvidenceBundle bundle =
-          EvidenceBundle.of(
-              run,
-              store,
-              payloads
-                  .or(() -> configuration.flatMap(TasukiConfiguration::evidence))
-                  .map(PayloadFolder::new));
+      EvidenceBundle bundle = bundle(store, configuration);
       try {
         bundle.write(file);
       } catch (IOException e) {
@@ -71,6 +67,17 @@ public final class EvidenceCommand extends CommandGroup {
       }
       terminal().print(text("evidence.written", file) + "\n");
       return check(this, bundle, keysOf(configuration), Output.text);
+    }
+
+    private EvidenceBundle bundle(JournalStore journal, Optional<TasukiConfiguration> configuration)
+        throws IOException {
+      if (payloads.isPresent() || configuration.isEmpty()) {
+        return EvidenceBundle.of(run, journal, payloads.map(PayloadFolder::new));
+      }
+      try (PayloadStores configured =
+          PayloadStores.of(configuration.get(), Secrets.of(terminal().environment()))) {
+        return EvidenceBundle.of(run, journal, configured.payloads());
+      }
     }
   }
 

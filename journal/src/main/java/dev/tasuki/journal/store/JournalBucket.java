@@ -1,25 +1,21 @@
 package dev.tasuki.journal.store;
 
+import dev.tasuki.configuration.EvidenceSettings.Bucket;
 import dev.tasuki.configuration.JournalSettings;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.journal.aws.AwsHttp;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.JournalStore;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
-import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.ObjectLockMode;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -39,21 +35,18 @@ final class JournalBucket implements JournalStore {
     this.at = at;
     this.prefix = at.prefix() + "/";
     Outbound outbound = new Outbound(at.outbound(), secrets::find);
-    S3ClientBuilder client =
-        S3Client.builder()
-            .region(Region.of(at.region()))
-            .httpClientBuilder(AwsHttp.builder(outbound))
-            .overrideConfiguration(calls -> calls.apiCallAttemptTimeout(Duration.ofSeconds(10)));
-    at.endpoint().ifPresent(url -> client.endpointOverride(URI.create(url)).forcePathStyle(true));
-    at.accessKeyId()
-        .ifPresentOrElse(
-            id ->
-                client.credentialsProvider(
-                    () ->
-                        AwsBasicCredentials.create(
-                            secrets.find(id), secrets.find(at.secretAccessKey().orElseThrow()))),
-            () -> client.credentialsProvider(AwsHttp.defaultCredentials(outbound)));
-    this.s3 = client.build();
+    this.s3 =
+        Buckets.client(
+            new Bucket(
+                at.bucket(),
+                at.prefix(),
+                at.region(),
+                at.endpoint(),
+                at.accessKeyId(),
+                at.secretAccessKey()),
+            secrets,
+            outbound,
+            Duration.ofSeconds(10));
   }
 
   @Override

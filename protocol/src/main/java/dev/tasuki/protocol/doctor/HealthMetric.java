@@ -49,6 +49,8 @@ public final class HealthMetric {
     return problems
         .get()
         .map(Diagnosis::part)
+        // One series and one alert rule for the payload store, wherever it is.
+        .map(found -> found.equals("evidence.s3") ? "evidence.folder" : found)
         .filter(found -> part.equals(parts.contains(found) ? found : OTHER))
         .count();
   }

@@ -12,19 +12,19 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A folder: one file for each payload, named by its digest, below a folder of the first two digits.
  * A file comes to its name whole, by an atomic rename after it was forced to disk, and only its
  * owner may read it where the file system knows owners.
  */
-public final class PayloadFolder implements PayloadStore {
-  private static final String PREFIX = "sha256:";
-  private static final Pattern DIGEST = Pattern.compile(PREFIX + "[0-9a-f]{64}");
+public final class PayloadFolder implements SharedStore {
   private static final Set<StandardOpenOption> NEW =
       Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
@@ -48,7 +48,7 @@ public final class PayloadFolder implements PayloadStore {
     Path file = file(digest);
     try {
       if (!Files.exists(file) || !PayloadStore.digestOf(Files.readAllBytes(file)).equals(digest)) {
-        write(bytes, file);
+        writeWhole(bytes, file);
       }
     } catch (IOException e) {
       throw new PayloadStoreException(e);
@@ -56,7 +56,7 @@ public final class PayloadFolder implements PayloadStore {
     return digest;
   }
 
-  private void write(byte[] bytes, Path file) throws IOException {
+  private void writeWhole(byte[] bytes, Path file) throws IOException {
     Files.createDirectories(file.getParent(), ownersOnly("rwx------"));
     Path whole = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
     try {
@@ -79,7 +79,7 @@ public final class PayloadFolder implements PayloadStore {
 
   @Override
   public Optional<byte[]> get(String digest) throws PayloadStoreException {
-    if (!DIGEST.matcher(digest).matches()) {
+    if (PayloadStore.nameOf(digest).isEmpty()) {
       return Optional.empty();
     }
     byte[] bytes;
@@ -99,6 +99,45 @@ public final class PayloadFolder implements PayloadStore {
   @Override
   public String place() {
     return folder.toString();
+  }
+
+  @Override
+  public boolean present() {
+    return Files.isDirectory(folder);
+  }
+
+  @Override
+  public void write(String name, byte[] content) throws IOException {
+    writeWhole(content, folder.resolve(name));
+  }
+
+  @Override
+  public Optional<byte[]> read(String name) throws IOException {
+    try {
+      return Optional.of(Files.readAllBytes(folder.resolve(name)));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public List<String> list(String name) throws IOException {
+    if (!Files.isDirectory(folder.resolve(name))) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(folder.resolve(name))) {
+      return files
+          .map(file -> Map.entry(-file.toFile().lastModified(), file.getFileName().toString()))
+          .sorted(Map.Entry.comparingByKey())
+          .map(Map.Entry::getValue)
+          .filter(file -> !file.endsWith(".part"))
+          .toList();
+    }
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    Files.deleteIfExists(folder.resolve(name));
   }
 
   /**
@@ -134,8 +173,7 @@ public final class PayloadFolder implements PayloadStore {
   }
 
   private Path file(String digest) {
-    String hex = digest.substring(PREFIX.length());
-    return folder.resolve(hex.substring(0, 2)).resolve(hex);
+    return folder.resolve(PayloadStore.nameOf(digest).orElseThrow());
   }
 
   private FileAttribute<?>[] ownersOnly(String permissions) {

@@ -29,6 +29,13 @@ public interface PayloadStore {
   /** Where it is, for a message to users, such as {@code /var/lib/tasuki/evidence}. */
   String place();
 
+  /** Where a store keeps a payload, such as {@code 2c/2c26…}; absent for what is no digest. */
+  static Optional<String> nameOf(String digest) {
+    return Optional.of(digest)
+        .filter(text -> text.matches("sha256:[0-9a-f]{64}"))
+        .map(text -> text.replaceFirst("sha256:(..)", "$1/$1"));
+  }
+
   static String digestOf(byte[] bytes) {
     try {
       return "sha256:"

@@ -67,6 +67,8 @@ public final class ChildProcess implements AutoCloseable {
    */
   public static ChildProcess start(Launch launch) {
     ProcessBuilder builder = new ProcessBuilder(guarded(launch.name(), launch.command()));
+    // The user's own Temporal credentials are not for the sandbox's server.
+    builder.environment().keySet().removeIf(name -> name.startsWith("TEMPORAL_"));
     builder.environment().putAll(launch.environment());
     builder.redirectErrorStream(true);
     builder.redirectOutput(ProcessBuilder.Redirect.appendTo(launch.log().toFile()));

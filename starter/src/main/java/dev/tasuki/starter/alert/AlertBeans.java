@@ -3,6 +3,7 @@ package dev.tasuki.starter.alert;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.starter.alert.sender.Integrations;
 import dev.tasuki.starter.alert.source.AlertSources;
 import dev.tasuki.starter.audit.Audit;
@@ -26,9 +27,8 @@ import java.time.Clock;
 final class AlertBeans {
   @Singleton
   @Bean(preDestroy = "close")
-  RecentAlerts recent(TasukiConfiguration configuration, Clock clock) {
-    RecentAlerts recent =
-        new RecentAlerts(configuration.evidence().map(store -> store.resolve("alerts")), clock);
+  RecentAlerts recent(PayloadStores payloads, Clock clock) {
+    RecentAlerts recent = new RecentAlerts(payloads.store(), clock);
     recent.begin();
     return recent;
   }

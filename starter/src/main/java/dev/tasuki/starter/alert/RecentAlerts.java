@@ -2,15 +2,12 @@ package dev.tasuki.starter.alert;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import dev.tasuki.protocol.api.AlertEntry;
+import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What came and what became of it. Each starter writes its own list to a file in a shared folder,
+ * What came and what became of it. Each starter writes its own list to a file in the payload store,
  * and reads all of them. So the list outlives a starter, and tells also of times when Temporal was
  * away. Nothing is decided by it. Thread-safe.
  */
@@ -40,7 +37,7 @@ public final class RecentAlerts implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RecentAlerts.class);
   static final int MOST = 2_000;
   private static final int MOST_FILES = 20;
-  private static final int FILE_BYTES = 8 * 1024 * 1024;
+  private static final String FOLDER = "alerts";
   private static final Duration KEPT = Duration.ofDays(7);
 
   private final SequencedMap<AlertEntry.Case, AlertEntry> entries = new LinkedHashMap<>();
@@ -48,20 +45,20 @@ public final class RecentAlerts implements AutoCloseable {
   private final AtomicBoolean changed = new AtomicBoolean();
   private final ScheduledExecutorService writer =
       Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
-  private final Optional<Path> folder;
+  private final Optional<SharedStore> store;
   private final Clock clock;
 
   /**
-   * @param folder without one, only this starter's alerts since its start are known
+   * @param store without one, only this starter's alerts since its start are known
    */
-  RecentAlerts(Optional<Path> folder, Clock clock) {
-    this.folder = folder;
+  RecentAlerts(Optional<SharedStore> store, Clock clock) {
+    this.store = store;
     this.clock = clock;
   }
 
   void begin() {
     var _ =
-        writer.scheduleWithFixedDelay(() -> folder.ifPresent(this::write), 3, 3, TimeUnit.SECONDS);
+        writer.scheduleWithFixedDelay(() -> store.ifPresent(this::write), 3, 3, TimeUnit.SECONDS);
   }
 
   synchronized void add(AlertEntry.Case what, int count, String message) {
@@ -85,10 +82,8 @@ public final class RecentAlerts implements AutoCloseable {
   /** Of the last seven days, the newest first. */
   public Stream<AlertEntry> list() {
     Map<AlertEntry.Case, AlertEntry> all = own();
-    folder.stream()
-        .flatMap(this::others)
-        .limit(MOST_FILES)
-        .flatMap(RecentAlerts::read)
+    store.stream()
+        .flatMap(this::ofOthers)
         .forEach(entry -> all.merge(entry.what(), entry, AlertEntry::plus));
     Instant oldest = clock.instant().minus(KEPT);
     return all.values().stream()
@@ -97,44 +92,46 @@ public final class RecentAlerts implements AutoCloseable {
   }
 
   /** The files of other starters, the newest first. */
-  private Stream<Path> others(Path in) {
-    return Stream.ofNullable(
-            in.toFile().listFiles((_, name) -> name.endsWith(".json") && !name.equals(file)))
-        .flatMap(Stream::of)
-        .map(other -> Map.entry(-other.lastModified(), other.toPath()))
-        .sorted(Map.Entry.comparingByKey())
-        .map(Map.Entry::getValue);
+  private Stream<String> others(SharedStore in) throws IOException {
+    return in.list(FOLDER).stream()
+        .filter(name -> name.matches("[-\\w]+[.]json") && !name.equals(file))
+        .map(name -> FOLDER + "/" + name);
   }
 
-  private static Stream<AlertEntry> read(Path other) {
-    try (InputStream in = Files.newInputStream(other)) {
-      return Json.mapper()
-          .readerForListOf(AlertEntry.class)
-          .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-          .<List<AlertEntry>>readValue(in.readNBytes(FILE_BYTES))
-          .stream();
+  private Stream<AlertEntry> ofOthers(SharedStore in) {
+    try {
+      return others(in).limit(MOST_FILES).flatMap(other -> read(in, other));
+    } catch (IOException e) {
+      LOG.warn("the alerts of other starters are not listed: {}", CauseText.ofFile(e));
+      return Stream.empty();
+    }
+  }
+
+  private static Stream<AlertEntry> read(SharedStore in, String other) {
+    try {
+      Optional<byte[]> content = in.read(other);
+      return content.isEmpty()
+          ? Stream.empty()
+          : Json.mapper()
+              .readerForListOf(AlertEntry.class)
+              .with(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+              .<List<AlertEntry>>readValue(content.get())
+              .stream();
     } catch (IOException e) {
       LOG.warn("the alerts in {} are not listed: {}", other, CauseText.ofFile(e));
       return Stream.empty();
     }
   }
 
-  private void write(Path in) {
-    if (!changed.getAndSet(false)) {
+  /** A payload store that is not mounted must stay missing; health reports it. */
+  private void write(SharedStore in) {
+    if (!in.present() || !changed.getAndSet(false)) {
       return;
     }
     try {
-      if (!Files.isDirectory(in)) {
-        // Not its parent: a payload store that is not mounted must stay missing.
-        Files.createDirectory(
-            in, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-      }
-      Files.move(
-          Files.writeString(in.resolve(file + ".part"), Json.write(own().values())),
-          in.resolve(file),
-          StandardCopyOption.ATOMIC_MOVE);
-      for (Path old : others(in).skip(MOST_FILES).toList()) {
-        Files.deleteIfExists(old);
+      in.write(FOLDER + "/" + file, Json.write(own().values()).getBytes(StandardCharsets.UTF_8));
+      for (String old : others(in).skip(MOST_FILES).toList()) {
+        in.delete(old);
       }
     } catch (IOException e) {
       LOG.warn("other starters cannot list this one's latest alerts: {}", e.toString());
@@ -144,6 +141,6 @@ public final class RecentAlerts implements AutoCloseable {
   @Override
   public void close() {
     writer.close();
-    folder.ifPresent(this::write);
+    store.ifPresent(this::write);
   }
 }

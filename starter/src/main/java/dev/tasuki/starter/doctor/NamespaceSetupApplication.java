@@ -2,9 +2,11 @@ package dev.tasuki.starter.doctor;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.workflows.namespace.Namespace;
 import dev.tasuki.workflows.namespace.NamespaceSetup;
+import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -33,8 +35,7 @@ public final class NamespaceSetupApplication {
     }
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     WorkflowServiceStubs temporal =
-        WorkflowServiceStubs.newServiceStubs(
-            Namespace.connection(configuration.get().temporal()).build());
+        TemporalConnection.open(configuration.get(), Secrets.ofThisProcess());
     boolean there =
         new NamespaceSetup(
                 new Namespace(temporal, configuration.get().temporal()),

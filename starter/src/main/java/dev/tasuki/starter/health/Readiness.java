@@ -2,12 +2,12 @@ package dev.tasuki.starter.health;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.journal.store.JournalCheckup;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.doctor.CheckupRounds;
 import dev.tasuki.protocol.doctor.Checkups;
 import dev.tasuki.protocol.doctor.ConfigurationHealth;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
-import dev.tasuki.protocol.doctor.PayloadCheckup;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.pause.SwitchesWatch;
@@ -53,6 +53,7 @@ public final class Readiness implements AutoCloseable {
 
   public Readiness(
       TasukiConfiguration configuration,
+      PayloadStores payloads,
       Runbooks runbooks,
       WorkflowServiceStubs temporal,
       Journal journal,
@@ -71,10 +72,10 @@ public final class Readiness implements AutoCloseable {
     this.store =
         new CheckupRounds(
             checkups,
-            List.of(
-                new PayloadCheckup(configuration.evidence(), Locale.ENGLISH),
-                JournalCheckup.of(journal),
-                protection.checkup()),
+            Stream.concat(
+                    payloads.checkups(Locale.ENGLISH).stream(),
+                    Stream.of(JournalCheckup.of(journal), protection.checkup()))
+                .toList(),
             Readiness::warn);
     this.attributes =
         new CheckupRounds(

@@ -2,6 +2,7 @@ package dev.tasuki.starter.schedule;
 
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.trigger.ScheduleTimes;
@@ -11,7 +12,7 @@ import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.values.problem.ErrorText;
-import dev.tasuki.workflows.namespace.Namespace;
+import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -61,9 +62,7 @@ public final class SchedulePlanApplication {
     Instant now = Instant.now();
     SortedMap<String, WantedSchedule> wanted =
         new WantedSchedules(configuration, runbooks, Clock.systemUTC()).all();
-    WorkflowServiceStubs stubs =
-        WorkflowServiceStubs.newServiceStubs(
-            Namespace.connection(configuration.temporal()).build());
+    WorkflowServiceStubs stubs = TemporalConnection.open(configuration, Secrets.ofThisProcess());
     List<TemporalSchedules.Adjustment> plan =
         new TemporalSchedules(stubs, configuration).plan(wanted, runbooks.leftOut().isEmpty(), now);
     for (TemporalSchedules.Adjustment one : plan) {

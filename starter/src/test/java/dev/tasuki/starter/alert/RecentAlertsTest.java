@@ -3,6 +3,7 @@ package dev.tasuki.starter.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.protocol.api.AlertEntry;
+import dev.tasuki.runs.payload.PayloadFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,13 +21,15 @@ final class RecentAlertsTest {
 
   @Test
   void startersAddUpTheirBoundedListsAndPassADamagedOneBy(@TempDir Path folder) throws IOException {
-    Files.writeString(folder.resolve("torn.json"), "[{}]");
-    try (RecentAlerts earlier = new RecentAlerts(Optional.of(folder), Clock.systemUTC())) {
+    Files.writeString(Files.createDirectory(folder.resolve("alerts")).resolve("torn.json"), "[{}]");
+    try (RecentAlerts earlier =
+        new RecentAlerts(Optional.of(new PayloadFolder(folder)), Clock.systemUTC())) {
       IntStream.range(0, 2_500).forEach(i -> earlier.add(named("a" + i), 1, "old"));
     }
     try (RecentAlerts later =
         new RecentAlerts(
-            Optional.of(folder), Clock.offset(Clock.systemUTC(), Duration.ofDays(1)))) {
+            Optional.of(new PayloadFolder(folder)),
+            Clock.offset(Clock.systemUTC(), Duration.ofDays(1)))) {
       later.add(named("a2400"), 2, "new");
       assertThat(later.list())
           .hasSize(RecentAlerts.MOST)

@@ -32,6 +32,7 @@ public final class ProblemText {
                 "steps",
                 "rules",
                 "journal",
+                "temporal",
                 "settings",
                 "integrations",
                 "incidents",

@@ -24,13 +24,13 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.journal.store.JournalCheckup;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.HistoryCheckup;
 import dev.tasuki.protocol.doctor.KeysCheckup;
 import dev.tasuki.protocol.doctor.LeftOut;
-import dev.tasuki.protocol.doctor.PayloadCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
@@ -40,6 +40,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.workflows.namespace.Namespace;
 import dev.tasuki.workflows.namespace.TemporalCheckup;
+import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.time.Clock;
@@ -75,9 +76,7 @@ final class WorkerParts implements AutoCloseable {
     this.secrets = secrets;
 
     this.messages = Messages.of(WorkerParts.class, language);
-    this.temporal =
-        WorkflowServiceStubs.newServiceStubs(
-            Namespace.connection(configuration.temporal()).build());
+    this.temporal = TemporalConnection.open(configuration, secrets);
     this.outbound = Outbound.of(configuration, secrets);
     this.accounts = new ConfiguredAccounts(configuration.accounts(), secrets::find, outbound);
     this.tokens = new PresignedTokens(accounts, Clock.systemUTC());
@@ -101,11 +100,17 @@ final class WorkerParts implements AutoCloseable {
     all.add(new TemporalCheckup(new Namespace(temporal, configuration.temporal()), language));
     all.add(KeysCheckup.ofWorker(configuration.keys(), language));
     all.add(new HistoryCheckup(configuration.keys(), secrets, language));
-    all.add(new PayloadCheckup(configuration.evidence(), language));
+    PayloadStores payloads = PayloadStores.of(configuration, secrets);
+    all.addAll(payloads.checkups(language));
     configuration.journal().ifPresent(at -> all.add(JournalCheckup.of(at, secrets, language)));
     all.add(
         SharingCheckup.ofDoctor(
-            configuration, secrets, SharedJournal.of(configuration, secrets), temporal, language));
+            configuration,
+            secrets,
+            SharedJournal.of(configuration, secrets),
+            payloads.store(),
+            temporal,
+            language));
     all.add(
         slack
             .<Checkup>map(

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalledSwitches;
 import dev.tasuki.journal.store.Journals;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.journal.SignedEntries;
@@ -95,6 +96,7 @@ final class TemporalSwitchboardTest {
         temporal.client(),
         configuration,
         JournalledSwitches.of(configuration, SECRETS, journal, clock),
+        PayloadStores.of(configuration, SECRETS).store(),
         clock);
   }
 

@@ -4,7 +4,6 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
-import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.signature.HistoryKeys;
 import dev.tasuki.workflows.payload.TasukiData;
@@ -53,10 +52,11 @@ public final class HistoryProtection {
   public static HistoryProtection of(
       TasukiConfiguration configuration,
       Secrets secrets,
+      Optional<PayloadStore> store,
       BiConsumer<String, RunbookException> refusals) {
     return new HistoryProtection(
         configuration.keys().history().map(keys -> keys.resolve(secrets)),
-        configuration.evidence().map(PayloadFolder::new),
+        store,
         InstantSource.system(),
         refusals);
   }

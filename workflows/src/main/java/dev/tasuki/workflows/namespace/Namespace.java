@@ -1,7 +1,10 @@
 package dev.tasuki.workflows.namespace;
 
 import dev.tasuki.configuration.TasukiConfiguration.Temporal;
+import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.runs.view.RunAttribute;
+import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
 import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;
@@ -10,6 +13,7 @@ import io.temporal.api.workflowservice.v1.DescribeNamespaceResponse;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -29,11 +33,10 @@ public final class Namespace {
     this.place = place;
   }
 
-  /**
-   * How worker, starter and command line all reach Temporal; nothing connects before it is used.
-   */
+  /** Through the proxy of the process's variables. */
   public static WorkflowServiceStubsOptions.Builder connection(Temporal place) {
-    return WorkflowServiceStubsOptions.newBuilder().setTarget(place.address());
+    return TemporalConnection.options(
+        place, Secrets.ofThisProcess(), Outbound.of(System.getenv()), InstantSource.system());
   }
 
   public Temporal place() {

@@ -1,9 +1,12 @@
 package dev.tasuki.workflows.namespace;
 
 import dev.tasuki.runs.view.RunAttribute;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.temporal.api.enums.v1.IndexedValueType;
 import io.temporal.api.operatorservice.v1.ListSearchAttributesRequest;
 import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;
+import io.temporal.api.workflowservice.v1.ListWorkflowExecutionsRequest;
 import io.temporal.common.SearchAttributeKey;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.util.Arrays;
@@ -19,18 +22,61 @@ public record NamespaceAttributes(SortedMap<String, IndexedValueType> types) {
   }
 
   /**
-   * Asks the server; nothing is remembered.
+   * Asks the server; nothing is remembered. Where its operator API is closed, as on Temporal Cloud,
+   * this has only the attributes of runs, found by searching with them.
    *
-   * @throws io.grpc.StatusRuntimeException when it does not answer, has no such namespace, or does
-   *     not let this client ask
+   * @throws StatusRuntimeException when it does not answer, has no such namespace, or lets this
+   *     client neither ask nor search
    */
   public static NamespaceAttributes ask(WorkflowServiceStubs server, String namespace) {
-    return new NamespaceAttributes(
-        new TreeMap<>(
-            OperatorServiceGrpc.newBlockingStub(server.blockingStub().getChannel())
-                .listSearchAttributes(
-                    ListSearchAttributesRequest.newBuilder().setNamespace(namespace).build())
-                .getCustomAttributesMap()));
+    try {
+      return new NamespaceAttributes(
+          new TreeMap<>(
+              OperatorServiceGrpc.newBlockingStub(server.blockingStub().getChannel())
+                  .listSearchAttributes(
+                      ListSearchAttributesRequest.newBuilder().setNamespace(namespace).build())
+                  .getCustomAttributesMap()));
+    } catch (StatusRuntimeException e) {
+      if (!isClosed(e.getStatus())) {
+        throw e;
+      }
+      SortedMap<String, IndexedValueType> found = new TreeMap<>();
+      for (RunAttribute attribute : RunAttribute.values()) {
+        if (searches(server, namespace, attribute)) {
+          found.put(attribute.word(), typeOf(attribute));
+        }
+      }
+      return new NamespaceAttributes(found);
+    }
+  }
+
+  /** Whether this is how a server says that the operator API is not for this client. */
+  static boolean isClosed(Status status) {
+    return switch (status.getCode()) {
+      case PERMISSION_DENIED, UNAUTHENTICATED, UNIMPLEMENTED -> true;
+      default -> false;
+    };
+  }
+
+  private static boolean searches(
+      WorkflowServiceStubs server, String namespace, RunAttribute attribute) {
+    try {
+      var _ =
+          server
+              .blockingStub()
+              .listWorkflowExecutions(
+                  ListWorkflowExecutionsRequest.newBuilder()
+                      .setNamespace(namespace)
+                      .setPageSize(1)
+                      .setQuery(attribute.word() + " = 'probe'")
+                      .build());
+      return true;
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   /** Those of runs that the namespace lacks, or has with another type. */

@@ -78,15 +78,18 @@ public final class NamespaceSetup {
   }
 
   private boolean refused(RunAttribute attribute, NamespaceAttributes there, Status status) {
+    if (NamespaceAttributes.isClosed(status)) {
+      String key = lines.onCloud() ? "setup.cloud" : "setup.denied";
+      tell.accept(
+          messages.text(key, attribute.word(), attribute.type()) + "\n" + lines.add(attribute));
+      return false;
+    }
     switch (status.getCode()) {
       case ALREADY_EXISTS -> {
         // Somebody else runs this too.
         tell.accept(messages.text("setup.added", attribute.word(), attribute.type()));
         return true;
       }
-      case PERMISSION_DENIED, UNAUTHENTICATED ->
-          tell.accept(
-              messages.text("setup.denied", attribute.word()) + "\n" + lines.add(attribute));
       case INVALID_ARGUMENT, RESOURCE_EXHAUSTED, FAILED_PRECONDITION ->
           tell.accept(
               messages.text(

@@ -7,12 +7,16 @@ import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.protocol.doctor.OperatorLines;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.type.DurationText;
+import dev.tasuki.workflows.namespace.connection.ConnectionFailures;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Whether Temporal answers, and its namespace is as runs need it. */
 public final class TemporalCheckup implements Checkup {
@@ -60,23 +64,34 @@ public final class TemporalCheckup implements Checkup {
   }
 
   private static Diagnosis refused(Temporal place, Status status, Messages messages) {
+    Optional<ConnectionFailures.Explanation> known = ConnectionFailures.of(status);
+    if (known.isPresent()) {
+      return Diagnosis.broken(
+          NamespaceAttributes.isClosed(status) ? NAMESPACE : ADDRESS,
+          known.get().problem().in(messages.language()),
+          known.get().fix().in(messages.language()));
+    }
     return switch (status.getCode()) {
       case NOT_FOUND ->
           Diagnosis.broken(
               NAMESPACE,
               messages.text("namespace.none", place.address(), place.namespace()),
               messages.text("namespace.none.fix", new OperatorLines(place).create()));
-      case PERMISSION_DENIED, UNAUTHENTICATED ->
-          Diagnosis.broken(
-              NAMESPACE,
-              messages.text("namespace.denied", place.address(), place.namespace()),
-              messages.text("namespace.denied.fix", place.namespace()));
       default ->
           Diagnosis.broken(
               ADDRESS,
               messages.text("temporal.away", place.address(), status.getCode()),
-              messages.text("temporal.away.fix"));
+              messages.text(awayFix(place, status)));
     };
+  }
+
+  /** A server that requires TLS accepts a connection without it, and closes it without a word. */
+  private static String awayFix(Temporal place, Status status) {
+    boolean closed =
+        status.getCode() != Status.Code.DEADLINE_EXCEEDED
+            && !(status.getCause() instanceof ConnectException)
+            && !(status.getCause() instanceof UnknownHostException);
+    return closed && place.access().tls().isEmpty() ? "temporal.closed.fix" : "temporal.away.fix";
   }
 
   private Diagnosis kept(Duration retention) {

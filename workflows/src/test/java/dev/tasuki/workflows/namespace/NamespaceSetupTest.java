@@ -60,6 +60,22 @@ final class NamespaceSetupTest {
   }
 
   @Test
+  void onCloudItSaysWhatToDoThereAndThenFindsTheAttributeBySearching() {
+    temporal.closeOperatorApi();
+    assertThat(new NamespaceSetup(temporal.onCloud(), Locale.ENGLISH, told::add).run()).isFalse();
+    assertThat(told.getLast())
+        .contains("Temporal Cloud has no operator API")
+        .endsWith(
+            "\ntcld namespace search-attributes add --namespace runs --search-attribute TasukiTags=KeywordList");
+    assertThat(looked().getLast().condition()).isEqualTo(Condition.DEGRADED);
+
+    temporal.attributes().put(TAGS, IndexedValueType.INDEXED_VALUE_TYPE_KEYWORD_LIST);
+
+    assertThat(setUp("runs")).isTrue();
+    assertThat(looked()).allMatch(one -> one.condition() == Condition.GOOD);
+  }
+
+  @Test
   void aFullNamespaceIsToldWithWhatFillsIt() {
     temporal.attributes().put("Theirs", IndexedValueType.INDEXED_VALUE_TYPE_KEYWORD_LIST);
     temporal.refuseToAdd(Status.INVALID_ARGUMENT.withDescription("cannot have more than 3"));

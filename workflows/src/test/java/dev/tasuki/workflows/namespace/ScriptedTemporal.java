@@ -2,6 +2,9 @@ package dev.tasuki.workflows.namespace;
 
 import com.google.protobuf.Duration;
 import dev.tasuki.configuration.TasukiConfiguration.Temporal;
+import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -17,11 +20,14 @@ import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceResponse;
 import io.temporal.api.workflowservice.v1.GetSystemInfoRequest;
 import io.temporal.api.workflowservice.v1.GetSystemInfoResponse;
+import io.temporal.api.workflowservice.v1.ListWorkflowExecutionsRequest;
+import io.temporal.api.workflowservice.v1.ListWorkflowExecutionsResponse;
 import io.temporal.api.workflowservice.v1.WorkflowServiceGrpc.WorkflowServiceImplBase;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +38,7 @@ final class ScriptedTemporal implements AutoCloseable {
   private final Server server;
   private final WorkflowServiceStubs stubs;
   private volatile Optional<Status> refusal = Optional.empty();
+  private volatile boolean listing = true;
   private volatile long retentionSeconds = 30L * 24 * 60 * 60;
 
   ScriptedTemporal() throws IOException {
@@ -41,7 +48,11 @@ final class ScriptedTemporal implements AutoCloseable {
             .addService(new Operator())
             .build()
             .start();
-    stubs = WorkflowServiceStubs.newServiceStubs(Namespace.connection(place("runs")).build());
+    stubs =
+        WorkflowServiceStubs.newServiceStubs(
+            TemporalConnection.options(
+                    place("runs"), Secrets.of(Map.of()), Outbound.UNSET, InstantSource.system())
+                .build());
   }
 
   private Temporal place(String namespace) {
@@ -56,6 +67,17 @@ final class ScriptedTemporal implements AutoCloseable {
   /** From now on nothing can be added. */
   void refuseToAdd(Status status) {
     refusal = Optional.of(status);
+  }
+
+  /** As Temporal Cloud does. */
+  void closeOperatorApi() {
+    listing = false;
+    refuseToAdd(Status.PERMISSION_DENIED.withDescription("Request unauthorized."));
+  }
+
+  /** The namespace {@code runs}, under an address of Temporal Cloud that nothing connects to. */
+  Namespace onCloud() {
+    return new Namespace(stubs, new Temporal("runs.a1b2c.tmprl.cloud:7233", "runs"));
   }
 
   void keep(java.time.Duration retention) {
@@ -86,6 +108,19 @@ final class ScriptedTemporal implements AutoCloseable {
     }
 
     @Override
+    public void listWorkflowExecutions(
+        ListWorkflowExecutionsRequest request, StreamObserver<ListWorkflowExecutionsResponse> to) {
+      if (attributes.containsKey(request.getQuery().replaceFirst(" .*", ""))) {
+        answer(to, ListWorkflowExecutionsResponse.getDefaultInstance());
+      } else {
+        to.onError(
+            Status.INVALID_ARGUMENT
+                .withDescription("invalid search attribute")
+                .asRuntimeException());
+      }
+    }
+
+    @Override
     public void describeNamespace(
         DescribeNamespaceRequest request, StreamObserver<DescribeNamespaceResponse> to) {
       if (!request.getNamespace().equals("runs")) {
@@ -107,6 +142,10 @@ final class ScriptedTemporal implements AutoCloseable {
     @Override
     public void listSearchAttributes(
         ListSearchAttributesRequest request, StreamObserver<ListSearchAttributesResponse> to) {
+      if (!listing) {
+        to.onError(refusal.orElseThrow().asRuntimeException());
+        return;
+      }
       answer(
           to, ListSearchAttributesResponse.newBuilder().putAllCustomAttributes(attributes).build());
     }

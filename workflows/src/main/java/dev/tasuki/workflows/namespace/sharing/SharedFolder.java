@@ -1,9 +1,8 @@
 package dev.tasuki.workflows.namespace.sharing;
 
 import dev.tasuki.protocol.doctor.Sharing;
+import dev.tasuki.runs.payload.SharedStore;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -12,38 +11,29 @@ import java.util.UUID;
  * The store's own mark would not tell it from a copy.
  */
 final class SharedFolder implements Sharing {
-  private final Path store;
+  private static final String FOLDER = "processes/";
+
+  private final SharedStore store;
   private final String own = UUID.randomUUID().toString().substring(0, 8);
 
-  SharedFolder(Path store) {
+  SharedFolder(SharedStore store) {
     this.store = store;
   }
 
   /** It makes no store: one that is missing may be a file system that is not mounted. */
   @Override
   public Optional<String> fingerprint() throws IOException {
-    if (!Files.isDirectory(store)) {
+    if (!store.present()) {
       return Optional.empty();
     }
-    if (!Files.exists(file(own))) {
-      Files.createDirectories(file(own).resolveSibling(""));
-      Files.createFile(file(own));
+    if (!has(own)) {
+      store.write(FOLDER + own, new byte[0]);
     }
     return Optional.of(own);
   }
 
   @Override
   public boolean has(String fingerprint) throws IOException {
-    if (!fingerprint.matches("[0-9a-f]{8}") || Files.notExists(file(fingerprint))) {
-      return false;
-    }
-    if (!Files.exists(file(fingerprint))) {
-      throw new IOException(store + " cannot be read");
-    }
-    return true;
-  }
-
-  private Path file(String name) {
-    return store.resolve("processes").resolve(name);
+    return fingerprint.matches("[0-9a-f]{8}") && store.read(FOLDER + fingerprint).isPresent();
   }
 }

@@ -6,6 +6,8 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Sharing;
+import dev.tasuki.runs.payload.PayloadFolder;
+import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.runs.signature.HistoryKeys;
 import dev.tasuki.values.message.Messages;
 import io.grpc.StatusRuntimeException;
@@ -46,6 +48,7 @@ public final class SharingCheckup implements Checkup {
       TasukiConfiguration configuration,
       Supplier<Optional<HistoryKeys>> history,
       Sharing journal,
+      Optional<SharedStore> store,
       ProcessReports reports,
       InstantSource clock,
       Locale language) {
@@ -60,8 +63,7 @@ public final class SharingCheckup implements Checkup {
           switch (setting) {
             case JOURNAL -> journal;
             case PAYLOAD_STORE ->
-                configuration
-                    .evidence()
+                store
                     .<Sharing>map(SharedFolder::new)
                     .orElseGet(() -> new Sharing.Equal(Sharing.NONE));
             case SIGNING_KEY -> SharedKeys.signing(configuration.keys(), signs);
@@ -85,11 +87,19 @@ public final class SharingCheckup implements Checkup {
       TasukiConfiguration configuration,
       Secrets secrets,
       Sharing journal,
+      Optional<SharedStore> store,
       ProcessReports reports,
       InstantSource clock) {
     Optional<HistoryKeys> history = historyKeys(configuration, secrets);
     return new SharingCheckup(
-        Optional.of(member), configuration, () -> history, journal, reports, clock, Locale.ENGLISH);
+        Optional.of(member),
+        configuration,
+        () -> history,
+        journal,
+        store,
+        reports,
+        clock,
+        Locale.ENGLISH);
   }
 
   /** Compares a file with the running processes. It writes and posts nothing. */
@@ -97,6 +107,7 @@ public final class SharingCheckup implements Checkup {
       TasukiConfiguration configuration,
       Secrets secrets,
       Sharing journal,
+      Optional<SharedStore> store,
       WorkflowServiceStubs temporal,
       Locale language) {
     InstantSource clock = InstantSource.system();
@@ -105,8 +116,25 @@ public final class SharingCheckup implements Checkup {
         configuration,
         () -> historyKeys(configuration, secrets),
         journal,
+        store,
         new PolledReports(temporal, configuration.temporal().namespace(), clock),
         clock,
+        language);
+  }
+
+  /** The same for a payload store in a folder. */
+  public static SharingCheckup ofDoctor(
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      Sharing journal,
+      WorkflowServiceStubs temporal,
+      Locale language) {
+    return ofDoctor(
+        configuration,
+        secrets,
+        journal,
+        configuration.evidence().folder().map(PayloadFolder::new),
+        temporal,
         language);
   }
 

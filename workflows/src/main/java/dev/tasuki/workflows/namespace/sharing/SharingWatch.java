@@ -6,12 +6,14 @@ import dev.tasuki.protocol.doctor.CheckupRounds;
 import dev.tasuki.protocol.doctor.Checkups;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Sharing;
+import dev.tasuki.runs.payload.SharedStore;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,7 @@ public final class SharingWatch implements AutoCloseable {
       TasukiConfiguration configuration,
       Secrets secrets,
       Sharing journal,
+      Optional<SharedStore> store,
       WorkflowServiceStubs temporal) {
     InstantSource clock = InstantSource.system();
     this.journal = journal;
@@ -46,6 +49,7 @@ public final class SharingWatch implements AutoCloseable {
                     configuration,
                     secrets,
                     journal,
+                    store,
                     new PolledReports(temporal, configuration.temporal().namespace(), clock),
                     clock)),
             difference -> LOG.warn("{}", difference.line()));

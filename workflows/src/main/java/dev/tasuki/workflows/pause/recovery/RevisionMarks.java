@@ -1,14 +1,11 @@
 package dev.tasuki.workflows.pause.recovery;
 
-import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.runs.payload.SharedStore;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * An empty file in the payload store for each revision of the board that was in force. They tell a
@@ -16,17 +13,17 @@ import java.util.stream.Stream;
  * backup that is copied over them hides none.
  */
 final class RevisionMarks {
-  private final Optional<Path> folder;
+  private final Optional<SharedStore> store;
+  private final String folder;
 
-  RevisionMarks(TasukiConfiguration configuration) {
-    String namespace = JournalEntry.shortDigest(configuration.temporal().namespace());
-    this.folder =
-        configuration.evidence().map(store -> store.resolve("switches").resolve(namespace));
+  RevisionMarks(Optional<SharedStore> store, String namespace) {
+    this.store = store;
+    this.folder = "switches/" + JournalEntry.shortDigest(namespace);
   }
 
   /** Whether there is a payload store to keep them in. */
   boolean kept() {
-    return folder.isPresent();
+    return store.isPresent();
   }
 
   /**
@@ -35,12 +32,11 @@ final class RevisionMarks {
    * @throws RunbookException {@code SWITCHES_UNKNOWN}
    */
   Optional<Integer> highest() {
-    if (folder.filter(Files::isDirectory).isEmpty()) {
+    if (store.isEmpty()) {
       return Optional.empty();
     }
-    try (Stream<Path> files = Files.list(folder.get())) {
-      return files
-          .map(file -> file.getFileName().toString())
+    try {
+      return store.get().list(folder).stream()
           .filter(name -> name.matches("[0-9]{1,9}"))
           .map(Integer::valueOf)
           .max(Integer::compare);
@@ -51,9 +47,8 @@ final class RevisionMarks {
   }
 
   void add(int revision) throws IOException {
-    if (folder.isPresent()) {
-      Path marks = Files.createDirectories(folder.get());
-      Files.write(marks.resolve(Integer.toString(revision)), new byte[0]);
+    if (store.isPresent()) {
+      store.get().write(folder + "/" + revision, new byte[0]);
     }
   }
 }

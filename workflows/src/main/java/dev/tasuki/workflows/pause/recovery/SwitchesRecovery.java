@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.pause.SwitchboardCopies;
+import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.workflows.pause.SwitchesState;
 import dev.tasuki.workflows.pause.recovery.SwitchesClient.Execution;
 import io.temporal.client.WorkflowClient;
@@ -32,10 +33,11 @@ public final class SwitchesRecovery {
       WorkflowClient client,
       TasukiConfiguration configuration,
       SwitchboardCopies copies,
+      Optional<SharedStore> store,
       InstantSource clock) {
     this.temporal = new SwitchesClient(client);
     this.copies = copies;
-    this.marks = new RevisionMarks(configuration);
+    this.marks = new RevisionMarks(store, configuration.temporal().namespace());
     this.restoredAt = configuration.worker().restoredAt();
     this.clock = clock;
   }

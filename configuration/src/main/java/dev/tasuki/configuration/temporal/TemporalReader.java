@@ -1,0 +1,220 @@
+package dev.tasuki.configuration.temporal;
+
+import dev.tasuki.configuration.Binder;
+import dev.tasuki.configuration.TasukiConfiguration.Temporal;
+import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.configuration.temporal.TemporalAccess.ClientCertificate;
+import dev.tasuki.configuration.temporal.TemporalAccess.Tls;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.problem.Place;
+import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.yaml.YamlNode;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads {@code temporal}. What it leaves out is taken from {@link TemporalEnvironment}. */
+public final class TemporalReader {
+  private static final int LAST_PORT = 65_535;
+  private static final Pattern ADDRESS =
+      Pattern.compile("(?:[^\\s:/]+|\\[[0-9a-fA-F:]+]):(\\d{1,5})");
+  private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
+  private static final Pattern HEADER = Pattern.compile("(?!grpc-|.*-bin$)[a-z0-9._-]+");
+  private static final Tls UNNAMED = new Tls(Optional.empty(), Optional.empty(), Optional.empty());
+
+  private final Binder in;
+  private final TemporalEnvironment usual;
+
+  private TemporalReader(Binder in, TemporalEnvironment usual) {
+    this.in = in;
+    this.usual = usual;
+  }
+
+  public static Temporal temporal(Binder in, Map<String, String> variables) {
+    Optional<String> address =
+        in.yaml().scalar("address").map(value -> address(value.text(), value.place(), in));
+    Optional<String> profile = in.yaml().text("profile");
+    TemporalEnvironment found =
+        new TemporalEnvironment(variables, profile(in, variables, profile, address.isEmpty()));
+    // The credentials for one server are never sent to another.
+    boolean ofAnotherServer =
+        profile.isEmpty()
+            && address.isPresent()
+            && found.text("address").filter(other -> !other.equals(address.get())).isPresent();
+    return new TemporalReader(in, ofAnotherServer ? TemporalEnvironment.NONE : found)
+        .read(address, profile);
+  }
+
+  private Temporal read(Optional<String> address, Optional<String> profile) {
+    Optional<ValueSource> apiKey = in.value("api-key", secret("api-key")).or(usual::apiKey);
+    Place usualAddress = Place.ofFile(usual.placeOf("address"));
+    return new Temporal(
+        address
+            .or(() -> usual.text("address").map(text -> address(text, usualAddress, in)))
+            .orElse("localhost:7233"),
+        in.yaml().text("namespace").or(() -> usual.text("namespace")).orElse("default"),
+        new TemporalAccess(tls(apiKey.isPresent()), apiKey, headers(), profile));
+  }
+
+  /**
+   * @param needed false where tasuki.yml has an address, and so may work without the file
+   */
+  private static Optional<TemporalProfile> profile(
+      Binder in, Map<String, String> variables, Optional<String> written, boolean needed) {
+    Optional<String> named =
+        written.or(() -> TemporalEnvironment.value(variables, "TEMPORAL_PROFILE"));
+    Optional<Path> file = TemporalEnvironment.file(variables);
+    String fileName = file.map(Path::toString).orElse("temporal.toml");
+    boolean error = needed || written.isPresent();
+    try {
+      Optional<TemporalProfile> found =
+          file.isEmpty()
+              ? Optional.empty()
+              : TemporalProfile.read(file.get(), named.orElse("default"));
+      if (found.isEmpty() && named.isPresent()) {
+        report(
+            in,
+            error,
+            written.isPresent() ? in.yaml().keyPlace("profile") : Place.ofFile("TEMPORAL_PROFILE"),
+            "the Temporal profile \"%s\" is not in %s".formatted(named.get(), fileName),
+            "name one that \"temporal config list\" shows, or set TEMPORAL_CONFIG_FILE");
+      }
+      return found;
+    } catch (IOException unreadable) {
+      // The parser's own words would quote the file, which holds secrets.
+      report(
+          in,
+          error,
+          Place.ofFile(fileName),
+          "the file of Temporal's profiles cannot be read, or is not TOML",
+          "\"temporal config list\" says what is wrong with it");
+      return Optional.empty();
+    }
+  }
+
+  private static void report(Binder in, boolean error, Place place, String message, String hint) {
+    Problem problem =
+        error
+            ? Problem.error(RunbookError.CONFIGURATION_INVALID, place, message)
+            : Problem.warning(RunbookError.CONFIGURATION_INVALID, place, message);
+    in.yaml().problems().add(problem.withHint(hint));
+  }
+
+  private static String address(String text, Place place, Binder in) {
+    Matcher address = ADDRESS.matcher(text);
+    if (!address.matches() || Integer.parseInt(address.group(1)) > LAST_PORT) {
+      in.refuse(
+          place, "\"%s\" is no address".formatted(text), "write host:port, such as localhost:7233");
+    }
+    return text;
+  }
+
+  /** As in Temporal's own clients, an API key turns TLS on unless it is turned off. */
+  private Optional<Tls> tls(boolean hasApiKey) {
+    Optional<Tls> written = Optional.empty();
+    Optional<Boolean> on;
+    if (in.yaml().find("tls").orElse(null) instanceof YamlNode.Mapping) {
+      written = in.optional("tls", TemporalReader::writtenTls);
+      on = Optional.of(true);
+    } else {
+      on = in.yaml().bool("tls");
+    }
+    if (!on.or(usual::tls).orElse(hasApiKey)) {
+      return Optional.empty();
+    }
+    Tls own = written.orElse(UNNAMED);
+    Place place = in.yaml().keyPlace("tls");
+    if (usual.skipsVerification()) {
+      report(
+          in,
+          false,
+          place,
+          "Tasuki always verifies Temporal's certificate, so disable_host_verification is ignored",
+          "set certificate-authority and server-name under temporal.tls");
+    }
+    Optional<String> serverName = own.serverName().or(() -> usual.text("tls", "server_name"));
+    serverName
+        .filter(name -> !HOST.matcher(name).matches())
+        .ifPresent(
+            name ->
+                in.refuse(
+                    place,
+                    "\"%s\" is no server name".formatted(name),
+                    "write a host name without a port, such as temporal.example.com"));
+    return Optional.of(
+        new Tls(
+            own.authority().or(usual::authority),
+            own.client().or(() -> pair(usual.certificate(), usual.key(), place, in)),
+            serverName));
+  }
+
+  private static Tls writtenTls(Binder in) {
+    Optional<ValueSource> key = in.value("key", secret("key"));
+    Optional<ValueSource> certificate = in.value("certificate", TemporalReader::file);
+    boolean keyRefused = in.has("key") && key.isEmpty();
+    return new Tls(
+        in.value("certificate-authority", TemporalReader::file),
+        keyRefused ? Optional.empty() : pair(certificate, key, in.yaml().place(), in),
+        in.yaml().text("server-name"));
+  }
+
+  private static Optional<ClientCertificate> pair(
+      Optional<ValueSource> certificate, Optional<ValueSource> key, Place place, Binder in) {
+    if (certificate.isPresent() != key.isPresent()) {
+      in.refuse(
+          place,
+          "mTLS with Temporal needs a certificate and its key, and only %s is named"
+              .formatted(certificate.or(() -> key).orElseThrow().where()),
+          "name both of them, or neither");
+    }
+    return certificate.flatMap(found -> key.map(its -> new ClientCertificate(found, its)));
+  }
+
+  private SortedMap<String, ValueSource> headers() {
+    SortedMap<String, ValueSource> headers = usual.headers();
+    headers.putAll(in.entries("headers", entry -> header(entry.name(), entry.value())));
+    for (String name : headers.keySet()) {
+      if (!HEADER.matcher(name).matches()) {
+        in.refuse(
+            "headers",
+            "\"%s\" is no name of a gRPC header".formatted(name),
+            "write it in lower case, such as x-team; it may not begin with grpc- or end with -bin");
+      }
+    }
+    return headers;
+  }
+
+  private Optional<ValueSource> header(String name, YamlNode value) {
+    if (!(value instanceof Scalar scalar)) {
+      in.wrongKind("\"" + name + "\"", value, "text");
+      return Optional.empty();
+    }
+    return isReference(scalar) || name.equals("authorization")
+        ? secret(name).read(scalar, in)
+        : Optional.of(new ValueSource.Written(scalar.text()));
+  }
+
+  /** A path. A reference is accepted too, since the key beside it is one. */
+  private static Optional<ValueSource> file(Scalar value, Binder in) {
+    if (value.text().startsWith("file:/")) {
+      return Optional.of(new ValueSource.InFile(Path.of(value.text().replaceFirst("file:", ""))));
+    }
+    return isReference(value)
+        ? secret("certificate").read(value, in)
+        : ValueForms.path(value, in).map(ValueSource.InFile::new);
+  }
+
+  private static boolean isReference(Scalar value) {
+    return value.text().matches("(?s)(env|file):.*");
+  }
+
+  private static ValueForm<ValueSource> secret(String key) {
+    return (value, in) -> ValueForms.secret(key).read(value, in).map(ValueSource.Secret::new);
+  }
+}

@@ -1,0 +1,61 @@
+package dev.tasuki.journal.store;
+
+import dev.tasuki.protocol.doctor.Checkup;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Sentences;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Whether the payload store's bucket can be written, read and listed. A problem leaves a process
+ * ready: all replicas would have it at once, and users have to be able to pause and abort.
+ */
+final class BucketCheckup implements Checkup {
+  static final String PART = "evidence.s3";
+
+  /** S3 charges for each request, and health asks every few seconds. */
+  private static final Duration BETWEEN_PROBES = Duration.ofMinutes(1);
+
+  private static final String PROBES = "health";
+
+  private final PayloadBucket bucket;
+  private final InstantSource clock;
+  private final Messages messages;
+  private volatile Instant goodUntil = Instant.MIN;
+
+  BucketCheckup(PayloadBucket bucket, InstantSource clock, Locale language) {
+    this.bucket = bucket;
+    this.clock = clock;
+    this.messages = Messages.of(BucketCheckup.class, language);
+  }
+
+  @Override
+  public String part() {
+    return PART;
+  }
+
+  @Override
+  public List<Diagnosis> look() {
+    if (clock.instant().isAfter(goodUntil)) {
+      try {
+        bucket.writePatiently(PROBES + "/probe", new byte[0]);
+        var _ = bucket.read(PROBES + "/probe");
+        var _ = bucket.list(PROBES);
+        goodUntil = clock.instant().plus(BETWEEN_PROBES);
+      } catch (IOException e) {
+        String why = Sentences.in(String.valueOf(e.getMessage()), messages.language());
+        return List.of(
+            Diagnosis.degraded(
+                PART,
+                messages.text("bucket.failed", bucket.place(), why),
+                messages.text("bucket.failed.fix")));
+      }
+    }
+    return List.of(Diagnosis.good(PART, messages.text("bucket.good", bucket.place())));
+  }
+}

@@ -1,0 +1,74 @@
+package dev.tasuki.journal.store;
+
+import dev.tasuki.configuration.EvidenceSettings;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.protocol.doctor.Checkup;
+import dev.tasuki.protocol.doctor.PayloadCheckup;
+import dev.tasuki.runs.payload.MovingStore;
+import dev.tasuki.runs.payload.PayloadFolder;
+import dev.tasuki.runs.payload.PayloadStore;
+import dev.tasuki.runs.payload.SharedStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Opens the payload store that a tasuki.yml names: a folder, a bucket, both, or none. */
+public final class PayloadStores implements AutoCloseable {
+  private final Optional<Path> folder;
+  private final Optional<PayloadBucket> bucket;
+
+  private PayloadStores(Optional<Path> folder, Optional<PayloadBucket> bucket) {
+    this.folder = folder;
+    this.bucket = bucket;
+  }
+
+  /** Connects on first use. */
+  public static PayloadStores of(TasukiConfiguration configuration, Secrets secrets) {
+    EvidenceSettings at = configuration.evidence();
+    return new PayloadStores(
+        at.folder(),
+        at.s3().map(s3 -> new PayloadBucket(s3, secrets, Outbound.of(configuration, secrets))));
+  }
+
+  /** Absent where none is configured. */
+  public Optional<SharedStore> store() {
+    Optional<SharedStore> files = folder.map(PayloadFolder::new);
+    if (bucket.isEmpty()) {
+      return files;
+    }
+    return Optional.of(files.isEmpty() ? bucket.get() : new MovingStore(files.get(), bucket.get()));
+  }
+
+  /** The same, for a caller that needs only payloads. */
+  public Optional<PayloadStore> payloads() {
+    return store().map(PayloadStore.class::cast);
+  }
+
+  /** One for each place. */
+  public List<Checkup> checkups(Locale language) {
+    List<Checkup> all = new ArrayList<>();
+    if (folder.isPresent() || bucket.isEmpty()) {
+      all.add(new PayloadCheckup(folder, language));
+    }
+    bucket.ifPresent(s3 -> all.add(new BucketCheckup(s3, InstantSource.system(), language)));
+    return all;
+  }
+
+  /** Copies to the bucket what only the folder has; absent unless both are configured. */
+  public Optional<PayloadCopy.Result> copyToBucket() throws IOException {
+    return folder.isPresent() && bucket.isPresent()
+        ? Optional.of(new PayloadCopy(folder.get(), bucket.get()).run())
+        : Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    bucket.ifPresent(PayloadBucket::close);
+  }
+}
