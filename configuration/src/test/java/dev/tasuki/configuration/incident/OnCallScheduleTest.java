@@ -184,7 +184,7 @@ final class OnCallScheduleTest {
       value = {
         "rotation: { members: [], from: 2027-01-04 }     | ローテーションにメンバーがいません",
         "rotation: { members: [aiko], from: 2027-01-04 } | aiko は当番表のリーダーです",
-        "pagerduty: { schedule: primary }                | スケジュール ID ではありません",
+        "pagerduty: { schedule: primary }                | PagerDuty のスケジュール ID",
         "pagerduty: { schedule: PI7DH85, system: other } | システムを特定できません"
       })
   void aWrongScheduleIsRefused(String schedule, String said) throws IOException {

@@ -116,6 +116,8 @@ class ProblemTextTest {
     for (String rules : RULES) {
       sources.addAll(files("src/main/java/dev/tasuki/" + rules, ".java"));
     }
+    // It writes to logs and health, which are in English.
+    sources.removeIf(file -> file.endsWith("ConfigurationWatch.java"));
     List<String> said =
         SaidTexts.in(sources, ".*Exception").stream()
             .filter(ProblemTextTest::isSentence)
