@@ -511,7 +511,7 @@
           <version>3.5.4</version>
           <configuration>
             <!-- In a thread of its own, a test fails at its time limit even if it ignores the interrupt. -->
-            <argLine>${test.jvm} -Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD -Dtasuki.fork=${surefire.forkNumber}</argLine>
+            <argLine>${test.jvm} -Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD -Dtasuki.fork=${surefire.forkNumber} -Djdk.http.auth.tunneling.disabledSchemes=</argLine>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>${it.forks}</forkCount>
             <runOrder>alphabetical</runOrder>

@@ -19,3 +19,14 @@
 {{- $address := dig "temporal" "address" "" .Values.config -}}
 {{- required "config.temporal.address is empty; write host:port of Temporal, such as temporal.example.com:7233" $address | splitList ":" | last -}}
 {{- end -}}
+
+{{/* The proxy of tasuki.yml, else of the variables of all pods; empty if there is none. */}}
+{{- define "tasuki.proxy" -}}
+{{- $env := default dict .Values.pods.env -}}
+{{- $proxy := coalesce (dig "outbound" "proxy" "" .Values.config) $env.HTTPS_PROXY $env.https_proxy "none" -}}
+{{- if ne $proxy "none" }}{{ $proxy }}{{ end -}}
+{{- end -}}
+
+{{- define "tasuki.proxyPort" -}}
+{{- include "tasuki.proxy" . | trimSuffix "/" | regexFind ":[0-9]+$" | trimPrefix ":" | default "80" -}}
+{{- end -}}

@@ -72,6 +72,12 @@ spec:
         - name: TASUKI_WORKER_POOLS
           value: {{ join "," . | quote }}
         {{- end }}
+        {{- $env := merge (deepCopy (default dict $own.env)) $all.env }}
+        {{- if and (dig "outbound" "proxy" "" .root.Values.config) (not (or $env.NO_PROXY $env.no_proxy $env.TASUKI_OUTBOUND_NO_PROXY)) }}
+        # What is in this cluster is reached directly. The kubelet fills in the API server's address.
+        - name: TASUKI_OUTBOUND_NO_PROXY
+          value: {{ concat (dig "outbound" "no-proxy" list .root.Values.config) (list ".svc" ".cluster.local" "$(KUBERNETES_SERVICE_HOST)") | join "," | quote }}
+        {{- end }}
         - name: JDK_JAVA_OPTIONS
           value: {{ default $all.javaOptions $own.javaOptions | quote }}
         {{- with .own.tlsSecret }}
@@ -83,7 +89,7 @@ spec:
         - { name: MICRONAUT_CERTIFICATE_FILE_STARTER_PATH, value: /run/secrets/{{ . }}/tls.key }
         - { name: MICRONAUT_CERTIFICATE_FILE_STARTER_CERTIFICATE_PATH, value: /run/secrets/{{ . }}/tls.crt }
         {{- end }}
-        {{- range $name, $value := merge (deepCopy (default dict $own.env)) $all.env }}
+        {{- range $name, $value := $env }}
         - name: {{ $name }}
           value: {{ $value | quote }}
         {{- end }}

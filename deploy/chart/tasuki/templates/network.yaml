@@ -29,6 +29,10 @@ spec:
       {{- end }}
     # AWS, Slack, PagerDuty, and API servers that listen there.
     - ports: [{ port: 443 }]
+    {{- if include "tasuki.proxy" $ }}
+    # The proxy.
+    - ports: [{ port: {{ include "tasuki.proxyPort" $ }} }]
+    {{- end }}
     {{- if .podIdentity }}
     # The EKS Pod Identity Agent.
     - ports: [{ port: 80 }]

@@ -9,10 +9,14 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -90,6 +94,20 @@ final class ArchitectureTest {
                       .or(ACTIVITIES)
                       .or(APPLICATIONS)
                       .or(in("journal.store", "journal.aws", "bench"))));
+
+  /** The calls that make a client or a connection, and the only classes that may have them. */
+  private static final Map<String, Set<String>> CLIENT_MAKERS =
+      Map.of(
+          "java.net.http.HttpClient.new(Builder|HttpClient)", Set.of("Outbound"),
+          "okhttp3.OkHttpClient(.Builder)?.<init>", Set.of("OutboundHttp"),
+          "com.slack.api.(Slack[.].*|.*SlackHttpClient.(<init>|build.*))",
+              Set.of("SlackApi", "SlackCalls"),
+          "software.amazon..*(HttpClient|DefaultCredentialsProvider).(builder|create)",
+              Set.of("AwsHttp"),
+          "io.fabric8..*KubernetesClientBuilder.<init>", Set.of("ConfiguredClusters"),
+          "java.net.Socket.<init>", Set.of("GuardedSockets", "BoundedSockets"),
+          "java.net.URL.open(Connection|Stream)|com.nimbusds..*DefaultResourceRetriever.<init>",
+              Set.of());
 
   private static DescribedPredicate<JavaClass> in(String... packages) {
     return resideInAnyPackage(
@@ -208,6 +226,51 @@ final class ArchitectureTest {
     assertUseNone(
         in("starter"),
         ACTIVITIES.or(in("worker")).or(resideInAnyPackage("software.amazon..", "io.fabric8..")));
+  }
+
+  /** The sandbox and the bench call only their own servers. */
+  private static Stream<JavaCodeUnitAccess<?>> callsOfTheProduct() {
+    return MAIN.that(not(in("sandbox", "bench"))).stream()
+        .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream());
+  }
+
+  private static Set<String> callersOf(String call) {
+    return callsOfTheProduct()
+        .filter(one -> (one.getTargetOwner().getName() + "." + one.getName()).matches(call))
+        .map(one -> one.getOriginOwner().getName().replaceAll(".*[.]|[$].*", ""))
+        .collect(Collectors.toSet());
+  }
+
+  @Test
+  void onlyTheClassesThatFollowOutboundMakeClients() {
+    CLIENT_MAKERS.forEach(
+        (call, allowed) ->
+            assertThat(callersOf(call)).as("%s: use Outbound or AwsHttp", call).isEqualTo(allowed));
+    assertThat(callersOf("software.amazon.awssdk.services..*Client.(builder|create)"))
+        .as("give the client AwsHttp.builder")
+        .isSubsetOf(callersOf(".*AwsHttp.builder"));
+  }
+
+  @Test
+  void noProcessUsesAConstructorThatIgnoresOutbound() {
+    Set<String> ignoring =
+        MAIN.get(Outbound.class).getField("UNSET").getAccessesToSelf().stream()
+            .map(JavaAccess::getOrigin)
+            .filter(JavaCodeUnit::isConstructor)
+            .map(JavaCodeUnit::getFullName)
+            .collect(Collectors.toSet());
+    assertThat(
+            callsOfTheProduct()
+                .filter(call -> ignoring.contains(call.getTarget().getFullName()))
+                .map(
+                    call ->
+                        call.getOriginOwner().getSimpleName() + "." + call.getOrigin().getName()))
+        .as("these connect to nobody")
+        .containsOnly(
+            "SdkCalls.<clinit>",
+            "Systems.<clinit>",
+            "ConfiguredClusters.<init>",
+            "AlertSimulationApplication.run");
   }
 
   @Test

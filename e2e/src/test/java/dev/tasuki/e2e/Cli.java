@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** The {@code tasuki} command as somebody of the sandbox types it. */
@@ -42,6 +43,16 @@ public record Cli(Sandbox sandbox, String person) {
 
   /** A command that needs no starter. */
   public static Said run(List<String> arguments) {
+    return run(arguments, Map.of());
+  }
+
+  /** The same with more variables. */
+  static Said run(List<String> arguments, Map<String, String> variables) {
+    ProgramOutput output = ProgramOutput.of(command(arguments, variables));
+    return new Said(output.code(), output.text());
+  }
+
+  static ProcessBuilder command(List<String> arguments, Map<String, String> variables) {
     List<String> jars = Installation.at(SharedSandbox.home()).classPath("cli");
     List<String> command =
         new ArrayList<>(
@@ -64,7 +75,7 @@ public record Cli(Sandbox sandbox, String person) {
         .put(
             "JAVA_OPTS",
             "-XX:-AutoCreateSharedArchive -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote");
-    ProgramOutput output = ProgramOutput.of(builder);
-    return new Said(output.code(), output.text());
+    builder.environment().putAll(variables);
+    return builder;
   }
 }

@@ -24,6 +24,7 @@ public final class SocketModeServer {
   private final Map<String, CompletableFuture<FakeSlack.Answer>> waiting =
       new ConcurrentHashMap<>();
   private final List<WebSocket> connections = new CopyOnWriteArrayList<>();
+  private volatile Optional<String> origin = Optional.empty();
   private Optional<Listener> listener = Optional.empty();
 
   SocketModeServer() {}
@@ -41,7 +42,18 @@ public final class SocketModeServer {
             socket.send(Json.write(Map.of("type", "disconnect", "reason", "refresh_requested"))));
   }
 
-  synchronized String url() {
+  /** From now on apps are told to connect at {@code wss://host:port}, which leads here. */
+  public void reachedAt(String origin) {
+    this.origin = Optional.of(origin);
+  }
+
+  String url() {
+    String local = localUrl();
+    return origin.map(elsewhere -> elsewhere + ticket).orElse(local);
+  }
+
+  /** Where it listens, with its ticket. */
+  public synchronized String localUrl() {
     if (listener.isEmpty()) {
       listener = Optional.of(new Listener());
       listener.get().start();

@@ -245,6 +245,11 @@ public final class ToolsCache {
     return fetchedByScript("nodes", "the programs of real nodes");
   }
 
+  /** The program of tinyproxy, for tests. */
+  public Path fetchTinyproxy() {
+    return fetchedByScript("tinyproxy", "tinyproxy").resolve("tinyproxy");
+  }
+
   private Path fetchedByScript(String name, String title) {
     Path fetch = home.resolve("tools").resolve(name).resolve("fetch");
     return cache.of(

@@ -1,7 +1,5 @@
 package dev.tasuki.starter.doctor;
 
-import com.slack.api.Slack;
-import com.slack.api.SlackConfig;
 import com.slack.api.methods.MethodsClient;
 import com.slack.api.methods.SlackApiException;
 import com.slack.api.methods.SlackApiTextResponse;
@@ -10,16 +8,23 @@ import com.slack.api.methods.response.users.UsersInfoResponse;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Member;
 import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.slack.app.SlackApp;
+import dev.tasuki.starter.slack.SlackCalls;
 import dev.tasuki.starter.slack.SlackWorkspace;
+import dev.tasuki.starter.slack.SocketConnection;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +34,7 @@ import java.util.SortedSet;
 
 /** Whether clicks in Slack get in, and are those of the members whom tasuki.yml means. */
 final class SlackMembersCheckup implements Checkup {
-  private static final int CALL_MILLIS = 10_000;
+  private static final Duration CALL = Duration.ofSeconds(10);
   private static final String TOKEN = "slack.bot-token";
   private static final String APP_TOKEN = "slack.app-token";
   private static final String TEAM = "slack.team";
@@ -41,10 +46,18 @@ final class SlackMembersCheckup implements Checkup {
   private final TasukiConfiguration.Slack settings;
   private final People people;
   private final Secrets secrets;
+  private final Outbound outbound;
+  private final Locale language;
   private final Messages messages;
 
   SlackMembersCheckup(
-      TasukiConfiguration.Slack settings, People people, Secrets secrets, Locale language) {
+      TasukiConfiguration.Slack settings,
+      People people,
+      Secrets secrets,
+      Outbound outbound,
+      Locale language) {
+    this.outbound = outbound;
+    this.language = language;
     this.settings = settings;
     this.people = people;
     this.secrets = secrets;
@@ -69,13 +82,9 @@ final class SlackMembersCheckup implements Checkup {
                   SECRETS, messages.text("secrets.none"), messages.text("secrets.none.fix"))
               : Diagnosis.good(SECRETS, messages.text("secrets.good")));
     }
-    SlackConfig config = new SlackConfig();
-    config.setMethodsEndpointUrlPrefix(settings.api());
-    config.setHttpClientCallTimeoutMillis(CALL_MILLIS);
-    config.setStatsEnabled(false);
-    // Ends with the process.
-    MethodsClient methods = Slack.getInstance(config).methods(secrets.find(settings.botToken()));
-    try {
+    try (SlackCalls calls =
+        new SlackCalls(settings.api(), () -> secrets.find(settings.botToken()), outbound, CALL)) {
+      MethodsClient methods = calls.methods();
       AuthTestResponse workspace = methods.authTest(request -> request);
       if (!workspace.isOk()) {
         found.add(refused(workspace));
@@ -129,16 +138,30 @@ final class SlackMembersCheckup implements Checkup {
             messages.text("scopes.fix"));
   }
 
-  /** The address is not connected to: a connection would get the clicks of users. */
+  /** The connection is closed as soon as Slack greets it: it would get the clicks of users. */
   private Diagnosis socket(MethodsClient methods, String token)
       throws IOException, SlackApiException {
-    SlackApiTextResponse answer = methods.appsConnectionsOpen(request -> request.token(token));
-    return answer.isOk()
-        ? Diagnosis.good(APP_TOKEN, messages.text("socket.good"))
-        : Diagnosis.degraded(
-            APP_TOKEN,
-            messages.text("socket.refused", String.valueOf(answer.getError())),
-            messages.text("socket.fix"));
+    var answer = methods.appsConnectionsOpen(request -> request.token(token));
+    if (!answer.isOk()) {
+      return Diagnosis.degraded(
+          APP_TOKEN,
+          messages.text("socket.refused", String.valueOf(answer.getError())),
+          messages.text("socket.fix"));
+    }
+    URI url = URI.create(answer.getUrl());
+    String way = outbound.way(url).in(language);
+    HttpClient http = outbound.http(SocketConnection.PATIENCE);
+    try (SocketConnection _ = SocketConnection.open(http, url, (_, _) -> {})) {
+      return Diagnosis.good(APP_TOKEN, messages.text("socket.good", url.getHost(), way));
+    } catch (IOException e) {
+      return Diagnosis.degraded(
+          APP_TOKEN,
+          messages.text(
+              "socket.closed", url.getHost(), Sentences.in(SocketConnection.cause(e), language)),
+          messages.text("socket.closed.fix", url.getHost()));
+    } finally {
+      http.shutdownNow();
+    }
   }
 
   private List<Diagnosis> groups(MethodsClient methods) throws IOException, SlackApiException {

@@ -79,7 +79,8 @@ public final class StarterDoctorApplication {
             slack ->
                 all.add(
                     ways.shown(
-                        new SlackMembersCheckup(slack, configuration.people(), secrets, language),
+                        new SlackMembersCheckup(
+                            slack, configuration.people(), secrets, outbound, language),
                         slack.api())));
     configuration
         .alerts()

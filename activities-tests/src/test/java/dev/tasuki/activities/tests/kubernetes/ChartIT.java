@@ -32,6 +32,20 @@ class ChartIT {
   }
 
   @Test
+  void aProxyIsLetThroughAndIsNotUsedWithinTheCluster() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("values.yaml"),
+            "config: { outbound: { proxy: 'http://proxy.test:3128/', no-proxy: [corp.test] } }");
+    assertThat(
+            new HelmChart(folder)
+                .template("tasuki", List.of(HelmChart.example("small"), file))
+                .ofSuccess())
+        .contains(
+            "ports: [{ port: 3128 }]", "corp.test,.svc,.cluster.local,$(KUBERNETES_SERVICE_HOST)");
+  }
+
+  @Test
   void aJournalGetsItsVolumeInEveryPodAndTheStarterItsRole() throws Exception {
     Path file =
         Files.writeString(
@@ -71,6 +85,7 @@ class ChartIT {
         "config: { systems: { a: { services: { shop: R0UT1NG } } } }    | shop",
         "config: { journal: { postgresql: { password: pw } } }          | password",
         "config: { api: { clients: { a: { callback: { secrets: [s] } } } } } | secrets",
+        "config: { outbound: { proxy-password: pw } }                   | proxy-password",
         "config: { starter: { port: 80 } }                              | starter",
         "pods: { env: { SLACK_TOKEN: xoxb-1 } }                         | SLACK_TOKEN",
         "starter: { replica: 2 }                                        | replica",

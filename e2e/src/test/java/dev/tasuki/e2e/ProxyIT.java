@@ -1,0 +1,276 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.activities.kubernetes.access.EksTokens;
+import dev.tasuki.activities.kubernetes.access.Identity;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.e2e.outbound.AwsIdentity;
+import dev.tasuki.e2e.outbound.CompanyProxy;
+import dev.tasuki.journal.chain.JournalStore;
+import dev.tasuki.journal.store.Journals;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
+import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.sandbox.slack.FakeSlack;
+import dev.tasuki.values.json.Json;
+import io.fabric8.kubernetes.client.http.WebSocket;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each kind of client through a real proxy with a login, to servers of a private authority. */
+@ExtendWith(SharedSandbox.class)
+@Timeout(600)
+final class ProxyIT {
+  @TempDir static Path folder;
+  private static CompanyProxy proxy;
+
+  @BeforeAll
+  static void start() throws Exception {
+    proxy = new CompanyProxy(folder, List.of());
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    proxy.close();
+  }
+
+  private static Map<String, String> variables() {
+    return proxy.variables(CompanyProxy.PASSWORD);
+  }
+
+  /** What doctor says, by part. */
+  private static Map<String, String> doctor(
+      String yaml, Sandbox sandbox, Map<String, String> variables) throws IOException {
+    Path file = Files.writeString(sandbox.configuration().resolveSibling("proxied.yml"), yaml);
+    String said =
+        Cli.run(List.of("doctor", "--json", "--config", file.toString()), variables).text();
+    assertThat(said).startsWith("{").doesNotContain(variables.get("PROXY_PASSWORD"));
+    return Json.read(said, JsonNode.class)
+        .path("checks")
+        .valueStream()
+        .collect(
+            Collectors.toMap(
+                check -> check.path("part").asText(),
+                check -> check.path("condition").asText() + ": " + check.path("text").asText(),
+                (first, _) -> first));
+  }
+
+  @Test
+  void doctorGoesEachClientsWayAndSaysWhichItIsAndWhereItEnds(Sandbox sandbox) throws IOException {
+    List<String> parts =
+        List.of(
+            "accounts.prod",
+            "alerts.topic.topics",
+            "api.clients.ci.callback",
+            "api.issuers.company",
+            "clusters.prod-a",
+            "incidents.summary-model",
+            "pager.api",
+            "systems.alerts");
+    String way = "through the proxy http://127.0.0.1:" + proxy.port();
+    int effects = sandbox.systems().effects().effects().size();
+    try (SandboxBehindProxy behind = new SandboxBehindProxy(sandbox, proxy, folder)) {
+      Map<String, String> found = doctor(behind.yaml, sandbox, variables());
+      assertThat(parts)
+          .allSatisfy(
+              part ->
+                  assertThat(found.get(part))
+                      .as("%s of %s", part, found)
+                      .startsWith("good")
+                      .contains(way));
+      assertThat(found.get("slack.app-token")).startsWith("good").contains("was opened", way);
+      assertThat(proxy.tunnelled()).containsAll(SandboxBehindProxy.SERVERS);
+      assertThat(behind.asked).containsOnly("HEAD /");
+      assertThat(sandbox.systems().effects().effects()).hasSize(effects);
+
+      Map<String, String> wrong = new TreeMap<>(proxy.variables("not-the-password"));
+      wrong.put("TASUKI_OUTBOUND_NO_PROXY", sandbox.temporalAddress());
+      Map<String, String> refused = doctor(behind.yaml, sandbox, wrong);
+      assertThat(parts)
+          .allSatisfy(
+              part ->
+                  assertThat(refused.get(part))
+                      .as("%s of %s", part, refused)
+                      .startsWith("degraded")
+                      .contains("the proxy refused the login"));
+      assertThat(refused.get("slack.bot-token")).contains("the proxy refused the login");
+    }
+  }
+
+  @Test
+  void theCommandLineReachesTheStarterAndExplainsARefusal(Sandbox sandbox) throws IOException {
+    List<String> runs =
+        List.of(
+            "locks",
+            "--server",
+            proxy.https("starter", sandbox.starterUrl()),
+            "--credentials",
+            sandbox.tokenFile(DemoPerson.TARO).toString());
+    Cli.Said refused = Cli.run(runs, proxy.variables("not-the-password"));
+    assertThat(refused.text())
+        .contains("the proxy refused the login")
+        .doesNotContain("not-the-password");
+    assertThat(proxy.tunnelled()).doesNotContain("starter");
+    Cli.Said said = Cli.run(runs, variables());
+    assertThat(said.code()).as(said.text()).isZero();
+    assertThat(proxy.tunnelled()).contains("starter");
+  }
+
+  private static TasukiConfiguration read(String yaml) throws IOException {
+    var loaded =
+        ConfigurationReader.read(
+            Files.writeString(folder.resolve("tasuki.yml"), yaml), new TreeMap<>(variables()));
+    return loaded.configuration().orElseThrow(() -> new AssertionError(loaded.text()));
+  }
+
+  @Test
+  void aWebSocketToAClusterIsTunnelledAsExecNeedsIt() throws IOException {
+    // Any server of WebSockets will do.
+    try (FakeSlack slack =
+        FakeSlack.start(
+            new FakeSlack.Options(
+                0, "xoxb-a", "T0", "C0", "ops", "secret", List.of(), Clock.systemUTC()))) {
+      assertThat(greetingOfCluster(slack.socket().localUrl())).contains("hello");
+    }
+    assertThat(proxy.tunnelled()).contains("websocket");
+  }
+
+  private static String greetingOfCluster(String socket) throws IOException {
+    String server = proxy.https("websocket", socket);
+    TasukiConfiguration configuration =
+        read(
+            "clusters: { a: { environment: staging, region: ap-northeast-1, eks: { cluster: a }, endpoint: '%s', certificate-authority: '%s' } }"
+                .formatted(server, proxy.authority()));
+    CompletableFuture<String> first = new CompletableFuture<>();
+    try (ConfiguredClusters clusters =
+        new ConfiguredClusters(
+            configuration.clusters(),
+            (_, _) -> new EksTokens.Token("any", Instant.MAX),
+            Outbound.of(configuration, Secrets.of(variables())))) {
+      var _ =
+          clusters
+              .of("a", Identity.READ)
+              .getHttpClient()
+              .newWebSocketBuilder()
+              .uri(URI.create(server + URI.create(socket).getPath()))
+              .buildAsync(
+                  new WebSocket.Listener() {
+                    @Override
+                    public void onMessage(WebSocket from, String text) {
+                      first.complete(text);
+                    }
+                  })
+              .join();
+      return first.join();
+    }
+  }
+
+  @Test
+  void theJournalsBucketIsReachedThroughIt() throws IOException {
+    try (LoopbackHttp s3 =
+        LoopbackHttp.start(0, _ -> Optional.of(LoopbackHttp.Response.text(200, "stored")))) {
+      TasukiConfiguration configuration =
+          read(
+              """
+              journal:
+                s3: { bucket: audit, region: ap-northeast-1, retain-days: 1, endpoint: "%s",
+                      access-key-id: "env:PROXY_PASSWORD", secret-access-key: "env:PROXY_PASSWORD" }
+              """
+                  .formatted(proxy.https("s3", s3.url())));
+      try (JournalStore store =
+          Journals.store(
+              configuration.journal().orElseThrow().location(), Secrets.of(variables()))) {
+        assertThat(store.read("any").orElseThrow()).asString().isEqualTo("stored");
+      }
+      assertThat(proxy.tunnelled()).contains("s3");
+    }
+  }
+
+  /** Every endpoint that the SDK may ask is this one, on the loopback interface. */
+  private static Optional<LoopbackHttp.Response> credentials(LoopbackHttp.Request request) {
+    Instant expires = Instant.now().plusSeconds(7200).truncatedTo(ChronoUnit.SECONDS);
+    String json =
+        "{\"Code\":\"Success\",\"AccessKeyId\":\"%s\",\"SecretAccessKey\":\"s\",\"Token\":\"t\",\"Expiration\":\"%s\"}";
+    String text =
+        switch (request.path()) {
+          case "/v1/credentials" -> json.formatted("OF-THE-POD", expires);
+          case "/latest/api/token", "/latest/meta-data/iam/security-credentials/" -> "node";
+          case "/latest/meta-data/iam/security-credentials/node" ->
+              json.formatted("OF-THE-INSTANCE", expires);
+          default ->
+              """
+              <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
+              <AccessKeyId>OF-STS</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken>
+              <Expiration>%s</Expiration></Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
+              """
+                  .formatted(expires);
+        };
+    return Optional.of(LoopbackHttp.Response.text(200, text));
+  }
+
+  private static String identity(String local, String sts, Map<String, String> more) {
+    ProcessBuilder java =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin/java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-Duser.home=" + folder,
+            "-cp",
+            System.getProperty("java.class.path"),
+            AwsIdentity.class.getName());
+    java.environment().clear();
+    java.environment().putAll(variables());
+    java.environment().putAll(more);
+    java.environment().put("HTTP_PROXY", "http://127.0.0.1:" + proxy.port());
+    java.environment().put("AWS_REGION", "ap-northeast-1");
+    java.environment().put("AWS_EC2_METADATA_SERVICE_ENDPOINT", local);
+    java.environment().put("AWS_ENDPOINT_URL_STS", sts);
+    return ProgramOutput.of(java).ofSuccess();
+  }
+
+  @Test
+  void theCredentialChainAsksStsThroughItAndLocalEndpointsDirectly() throws IOException {
+    try (LoopbackHttp local = LoopbackHttp.start(0, ProxyIT::credentials)) {
+      String sts = proxy.https("sts", local.url());
+      assertThat(identity(local.url(), sts, Map.of())).contains("OF-THE-INSTANCE");
+      assertThat(
+              identity(
+                  local.url(),
+                  sts,
+                  Map.of("AWS_CONTAINER_CREDENTIALS_FULL_URI", local.url() + "/v1/credentials")))
+          .contains("OF-THE-POD");
+      assertThat(proxy.log()).doesNotContain("127.0.0.1:" + local.port());
+      Map<String, String> serviceAccount =
+          Map.of(
+              "AWS_ROLE_ARN",
+              "arn:aws:iam::123456789012:role/worker",
+              "AWS_WEB_IDENTITY_TOKEN_FILE",
+              Files.writeString(folder.resolve("jwt"), "a.b.c").toString());
+      assertThat(identity(local.url(), sts, serviceAccount)).contains("OF-STS");
+      assertThat(proxy.tunnelled()).contains("sts");
+    }
+  }
+}
