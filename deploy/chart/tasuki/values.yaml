@@ -8,7 +8,7 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []               # names of Secrets
 
-# tasuki.yml, as docs/reference/configuration.md describes it. The chart itself adds "runbooks", "evidence", and where processes listen.
+# tasuki.yml, as docs/reference/configuration.md describes it. The chart itself adds "runbooks", "evidence.folder", and where processes listen.
 config: {}
 
 runbooks:                       # your own; the shipped ones come with the image
@@ -16,6 +16,7 @@ runbooks:                       # your own; the shipped ones come with the image
   bundle: ""                    # the key that holds a reviewed bundle, which then stands in the place of single files
 
 payloads:                       # evidence and large values: one volume that the starter and all workers write to
+  volume: true                  # false: no volume, since config.evidence.s3 names a bucket (see README.md)
   claim: ""                     # an existing PersistentVolumeClaim; left out: one is made, and kept when the release is removed
   storageClass: ""              # left out: the cluster's default. It has to know ReadWriteMany once pods run on several nodes
   accessMode: ReadWriteMany
@@ -29,6 +30,7 @@ pods:                           # of the starter and every worker, unless these 
     requests: { cpu: 250m, memory: 1Gi }
     limits: { memory: 1Gi }
   javaOptions: -XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError
+  secrets: []                   # Secrets that all pods mount, such as the certificate or API key for Temporal
   env: {}                       # variables that are no secrets, such as AWS_REGION
   annotations: {}
   labels: {}

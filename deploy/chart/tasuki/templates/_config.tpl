@@ -2,8 +2,12 @@
 {{- define "tasuki.config" -}}
 {{- $own := dict
       "starter" (dict "host" "0.0.0.0" "port" 8080 "management-port" 9090)
-      "worker" (dict "host" "0.0.0.0" "management-port" 9091)
-      "evidence" (dict "folder" "/var/lib/tasuki/payloads") -}}
+      "worker" (dict "host" "0.0.0.0" "management-port" 9091) -}}
+{{- if include "tasuki.payloadVolume" . -}}
+{{- $_ := set $own "evidence" (dict "folder" "/var/lib/tasuki/payloads") -}}
+{{- else if not (dig "evidence" "s3" "" .Values.config) -}}
+{{- fail "payloads.volume is false and config.evidence.s3 is empty; name a bucket there" -}}
+{{- end -}}
 {{- if .Values.runbooks.bundle -}}
 {{- $_ := set $own "runbooks" (dict "bundle" (printf "runbooks/%s" .Values.runbooks.bundle)) -}}
 {{- else if .Values.runbooks.configMap -}}
@@ -12,7 +16,20 @@
 {{- if (.Values.journal).claim -}}
 {{- $_ := set $own "journal" (dict "folder" "/var/lib/tasuki/journal") -}}
 {{- end -}}
+{{- if include "tasuki.spoolVolume" . -}}
+{{- $_ := set $own "journal" (merge (dict "spool" "/var/spool/tasuki") (default dict $own.journal)) -}}
+{{- end -}}
 {{- mustMergeOverwrite (deepCopy .Values.config) $own | toYaml -}}
+{{- end -}}
+
+{{/* Empty without one. Values of an earlier release, reused by an upgrade, do not have the key. */}}
+{{- define "tasuki.payloadVolume" -}}
+{{- if dig "volume" true .Values.payloads }}yes{{ end -}}
+{{- end -}}
+
+{{/* Whether each pod needs a folder for the journal's spool, which is otherwise on the volume of payloads. */}}
+{{- define "tasuki.spoolVolume" -}}
+{{- if and .Values.config.journal (not (dig "journal" "spool" "" .Values.config)) (not (include "tasuki.payloadVolume" .)) }}yes{{ end -}}
 {{- end -}}
 
 {{- define "tasuki.temporalPort" -}}

@@ -5,7 +5,7 @@ Takes root, component, kind (starter or worker), own (its values), account, port
 {{- define "tasuki.pod" -}}
 {{- $all := .root.Values.pods -}}
 {{- $own := .own -}}
-{{- $secrets := concat (default list $own.secrets) (compact (list $own.tlsSecret)) -}}
+{{- $secrets := concat (default list $own.secrets) (compact (list $own.tlsSecret)) (default list $all.secrets) | uniq -}}
 metadata:
   labels:
     {{- include "tasuki.labels" (list .root .component) | nindent 4 }}
@@ -126,7 +126,12 @@ spec:
         capabilities: { drop: [ALL] }
       volumeMounts:
         - { name: config, mountPath: /etc/tasuki/tasuki.yml, subPath: tasuki.yml, readOnly: true }
+        {{- if include "tasuki.payloadVolume" .root }}
         - { name: payloads, mountPath: /var/lib/tasuki/payloads }
+        {{- end }}
+        {{- if include "tasuki.spoolVolume" .root }}
+        - { name: spool, mountPath: /var/spool/tasuki }
+        {{- end }}
         - { name: tmp, mountPath: /tmp }
         {{- if (.root.Values.journal).claim }}
         - { name: journal, mountPath: /var/lib/tasuki/journal }
@@ -143,8 +148,14 @@ spec:
   volumes:
     - name: config
       configMap: { name: {{ include "tasuki.name" .root }} }
+    {{- if include "tasuki.payloadVolume" .root }}
     - name: payloads
       persistentVolumeClaim: { claimName: {{ include "tasuki.claim" .root }} }
+    {{- end }}
+    {{- if include "tasuki.spoolVolume" .root }}
+    - name: spool
+      emptyDir: { sizeLimit: 256Mi }
+    {{- end }}
     - name: tmp
       emptyDir: { sizeLimit: 256Mi }
     {{- with (.root.Values.journal).claim }}

@@ -1,4 +1,4 @@
-{{- if not .Values.payloads.claim }}
+{{- if and (include "tasuki.payloadVolume" .) (not .Values.payloads.claim) }}
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -1,6 +1,5 @@
 package dev.tasuki.protocol.doctor;
 
-import dev.tasuki.configuration.EvidenceSettings;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.PayloadStoreException;
@@ -34,10 +33,6 @@ public final class PayloadCheckup implements Checkup {
 
   public PayloadCheckup(Optional<Path> folder, Locale language) {
     this(folder, language, System.getProperty("user.name", ""));
-  }
-
-  public PayloadCheckup(EvidenceSettings at, Locale language) {
-    this(at.folder(), language);
   }
 
   PayloadCheckup(Optional<Path> folder, Locale language, String user) {

@@ -49,6 +49,7 @@ class ProblemTextTest {
   /** Pieces of sentences that the catalogue has as a whole, and texts that no problem says. */
   private static final Set<String> NO_SENTENCES =
       Set.of(
+          "Application Support",
           "always holds",
           "has no value",
           "never holds",

@@ -82,6 +82,23 @@ public final class ToolsCache {
     return new Tools(postgresql ? onPostgresql(temporal) : temporal, bin.resolve("python"));
   }
 
+  /** The released Temporal server, built if it is not there, which takes ten minutes or more. */
+  public Path fetchTemporalServer() {
+    Path sources = home.resolve("tools").resolve("temporal");
+    Path build = sources.resolve("server");
+    return cache
+        .of(
+            "temporal-server",
+            List.of(build, sources.resolve("go.mod"), sources.resolve("go.sum")),
+            ready ->
+                Command.run(
+                    List.of(build.toString(), ready.toString()),
+                    environment,
+                    "build the Temporal server",
+                    progress))
+        .resolve("server");
+  }
+
   /** The same command, whose development server is the released one on PostgreSQL. */
   private Path onPostgresql(Path temporal) {
     Path sources = home.resolve("tools").resolve("temporal");

@@ -5,6 +5,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalCheckup;
+import dev.tasuki.journal.store.PayloadStores;
 import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.protocol.doctor.AlertsCheckup;
 import dev.tasuki.protocol.doctor.Checkup;
@@ -12,13 +13,13 @@ import dev.tasuki.protocol.doctor.CheckupReport;
 import dev.tasuki.protocol.doctor.Checkups;
 import dev.tasuki.protocol.doctor.HistoryCheckup;
 import dev.tasuki.protocol.doctor.KeysCheckup;
-import dev.tasuki.protocol.doctor.PayloadCheckup;
 import dev.tasuki.protocol.doctor.PolicyCheckup;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
 import dev.tasuki.protocol.doctor.outbound.Ways;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.workflows.namespace.Namespace;
 import dev.tasuki.workflows.namespace.TemporalCheckup;
+import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.io.IOException;
@@ -57,20 +58,24 @@ public final class StarterDoctorApplication {
 
   private static List<Checkup> checkups(
       TasukiConfiguration configuration, Secrets secrets, Locale language) {
-    WorkflowServiceStubs temporal =
-        WorkflowServiceStubs.newServiceStubs(
-            Namespace.connection(configuration.temporal()).build());
+    WorkflowServiceStubs temporal = TemporalConnection.open(configuration, secrets);
     Outbound outbound = Outbound.of(configuration, secrets);
     Ways ways = new Ways(outbound, language);
     List<Checkup> all = new ArrayList<>();
     all.add(new TemporalCheckup(new Namespace(temporal, configuration.temporal()), language));
     all.add(KeysCheckup.ofStarter(configuration.keys(), secrets, language));
     all.add(new HistoryCheckup(configuration.keys(), secrets, language));
-    all.add(new PayloadCheckup(configuration.evidence(), language));
+    PayloadStores payloads = PayloadStores.of(configuration, secrets);
+    all.addAll(payloads.checkups(language));
     configuration.journal().ifPresent(at -> all.add(JournalCheckup.of(at, secrets, language)));
     all.add(
         SharingCheckup.ofDoctor(
-            configuration, secrets, SharedJournal.of(configuration, secrets), temporal, language));
+            configuration,
+            secrets,
+            SharedJournal.of(configuration, secrets),
+            payloads.store(),
+            temporal,
+            language));
     all.add(new RunbooksCheckup(configuration, language));
     all.add(new PolicyCheckup(configuration, language));
     configuration

@@ -1,19 +1,14 @@
 package dev.tasuki.workflows.namespace;
 
 import dev.tasuki.configuration.TasukiConfiguration.Temporal;
-import dev.tasuki.configuration.outbound.Outbound;
-import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.runs.view.RunAttribute;
-import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.operatorservice.v1.AddSearchAttributesRequest;
 import io.temporal.api.operatorservice.v1.OperatorServiceGrpc;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceRequest;
 import io.temporal.api.workflowservice.v1.DescribeNamespaceResponse;
 import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -31,12 +26,6 @@ public final class Namespace {
   public Namespace(WorkflowServiceStubs stubs, Temporal place) {
     this.stubs = stubs;
     this.place = place;
-  }
-
-  /** Through the proxy of the process's variables. */
-  public static WorkflowServiceStubsOptions.Builder connection(Temporal place) {
-    return TemporalConnection.options(
-        place, Secrets.ofThisProcess(), Outbound.of(System.getenv()), InstantSource.system());
   }
 
   public Temporal place() {

@@ -46,6 +46,33 @@ class ChartIT {
   }
 
   @Test
+  void withABucketNoPodSharesAVolumeAndAllHaveTheCertificateForTemporal() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("values.yaml"),
+            """
+            payloads: { volume: false }
+            pods: { secrets: [temporal] }
+            config:
+              evidence: { s3: { bucket: acme, region: ap-northeast-1 } }
+              journal: { s3: { bucket: audit, region: ap-northeast-1, retain-days: 400 } }
+              temporal: { tls: { certificate: /run/secrets/temporal/tls.crt, key: "file:/run/secrets/temporal/tls.key" } }
+            """);
+    String text =
+        new HelmChart(folder)
+            .template("tasuki", List.of(HelmChart.example("small"), file))
+            .ofSuccess();
+    assertThat(text)
+        .contains("bucket: acme", "spool: /var/spool/tasuki")
+        .doesNotContainIgnoringCase("PersistentVolumeClaim")
+        .doesNotContain("/var/lib/tasuki/payloads");
+    assertThat(text.lines())
+        .filteredOn(
+            line -> line.matches(".*mountPath: (/run/secrets/temporal|/var/spool/tasuki).*"))
+        .hasSize(4);
+  }
+
+  @Test
   void aJournalGetsItsVolumeInEveryPodAndTheStarterItsRole() throws Exception {
     Path file =
         Files.writeString(
@@ -88,6 +115,7 @@ class ChartIT {
         "config: { outbound: { proxy-password: pw } }                   | proxy-password",
         "config: { starter: { port: 80 } }                              | starter",
         "pods: { env: { SLACK_TOKEN: xoxb-1 } }                         | SLACK_TOKEN",
+        "payloads: { volume: false }                                    | config.evidence.s3",
         "starter: { replica: 2 }                                        | replica",
         "workers: [ { name: a, pools: [production] } ]                  | workers",
         "image: { repository: '' }                                      | image.repository is"

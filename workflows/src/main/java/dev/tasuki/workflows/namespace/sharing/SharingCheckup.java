@@ -6,7 +6,6 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Sharing;
-import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.runs.signature.HistoryKeys;
 import dev.tasuki.values.message.Messages;
@@ -119,22 +118,6 @@ public final class SharingCheckup implements Checkup {
         store,
         new PolledReports(temporal, configuration.temporal().namespace(), clock),
         clock,
-        language);
-  }
-
-  /** The same for a payload store in a folder. */
-  public static SharingCheckup ofDoctor(
-      TasukiConfiguration configuration,
-      Secrets secrets,
-      Sharing journal,
-      WorkflowServiceStubs temporal,
-      Locale language) {
-    return ofDoctor(
-        configuration,
-        secrets,
-        journal,
-        configuration.evidence().folder().map(PayloadFolder::new),
-        temporal,
         language);
   }
 
