@@ -29,6 +29,7 @@ import dev.tasuki.workflows.incident.LedIncident;
 import dev.tasuki.workflows.memory.MemoryWorkflow;
 import dev.tasuki.workflows.memory.NoticeMemory;
 import dev.tasuki.workflows.namespace.NamespaceAttributes;
+import dev.tasuki.workflows.oncall.OnCallOfNamespace;
 import dev.tasuki.workflows.pause.SwitchesOfNamespace;
 import dev.tasuki.workflows.payload.TasukiData;
 import dev.tasuki.workflows.run.TaskQueues;
@@ -117,6 +118,7 @@ final class StarterFixture implements AutoCloseable {
     Worker worker = workers.newWorker(TaskQueues.DEFAULT);
     worker.registerWorkflowImplementationTypes(RecordingRun.class, NoticeMemory.class);
     SwitchesOfNamespace.register(worker, KEYS.verifier(), Locale.ENGLISH);
+    OnCallOfNamespace.register(worker, KEYS.verifier());
     BreakersOfTarget.register(worker, KEYS.verifier(), Locale.ENGLISH);
     LedIncident.register(worker, KEYS.verifier(), LedIncident.LONGEST_HISTORY);
     if (working) {
