@@ -13,8 +13,8 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
   annotations:
-    # New settings make new pods.
-    checksum/config: {{ include "tasuki.config" .root | sha256sum | trunc 16 | quote }}
+    # New settings make new pods, except for the sections that running pods reload.
+    checksum/config: {{ omit (include "tasuki.config" .root | fromYaml) "api" "people" "policy" "severities" | toYaml | sha256sum | trunc 16 | quote }}
     {{- with $all.annotations }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
@@ -125,7 +125,8 @@ spec:
         readOnlyRootFilesystem: true
         capabilities: { drop: [ALL] }
       volumeMounts:
-        - { name: config, mountPath: /etc/tasuki/tasuki.yml, subPath: tasuki.yml, readOnly: true }
+        # The whole folder: a kubelet never updates a single file that is mounted by subPath.
+        - { name: config, mountPath: /etc/tasuki, readOnly: true }
         {{- if include "tasuki.payloadVolume" .root }}
         - { name: payloads, mountPath: /var/lib/tasuki/payloads }
         {{- end }}

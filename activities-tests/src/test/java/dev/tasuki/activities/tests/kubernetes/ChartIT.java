@@ -3,11 +3,14 @@ package dev.tasuki.activities.tests.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.sandbox.process.ProgramOutput;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,6 +88,26 @@ class ChartIT {
         .filteredOn(
             line -> line.contains("claimName: audit") || line.contains("name: journal, mountPath"))
         .hasSize(4);
+  }
+
+  private List<String> checksums(String config) throws IOException {
+    Path file = Files.writeString(folder.resolve("values.yaml"), "config: " + config);
+    String text =
+        new HelmChart(folder).template("tasuki", List.of(HelmChart.example("small"), file)).text();
+    assertThat(text).contains("mountPath: /etc/tasuki,").doesNotContain("subPath:");
+    return text.lines().filter(line -> line.contains("checksum/config")).toList();
+  }
+
+  @Test
+  void onlySectionsThatNeedARestartReplacePods() throws IOException {
+    List<String> before = checksums("{}");
+    String reloaded =
+        LiveSettings.RELOADED.stream()
+            .map(key -> key + ": { added: {} }")
+            .collect(Collectors.joining(", ", "{ ", " }"));
+
+    assertThat(checksums(reloaded)).hasSize(2).isEqualTo(before);
+    assertThat(checksums("{ zone: Pacific/Auckland }")).doesNotContainAnyElementsOf(before);
   }
 
   @ParameterizedTest
