@@ -1,4 +1,7 @@
-/** Names the cause of a failure by rules, which are pure functions of a snapshot of a cluster. */
+/**
+ * Names the cause of a failure by rules, from a snapshot of a cluster. {@link Reads} says what a
+ * snapshot needs, {@link Rules} lists the rules, and {@link Diagnosis} gives the answer.
+ */
 @NullMarked
 package dev.tasuki.diagnosis;
 

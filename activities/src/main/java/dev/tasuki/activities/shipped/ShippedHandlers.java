@@ -27,6 +27,7 @@ import dev.tasuki.activities.kubernetes.container.PodLogsHandler;
 import dev.tasuki.activities.kubernetes.container.PodWorks;
 import dev.tasuki.activities.kubernetes.container.RunJobHandler;
 import dev.tasuki.activities.kubernetes.container.ToolJob;
+import dev.tasuki.activities.kubernetes.diagnosis.DiagnoseHandler;
 import dev.tasuki.activities.kubernetes.drain.DrainNodeHandler;
 import dev.tasuki.activities.kubernetes.drain.DrainPlanHandler;
 import dev.tasuki.activities.kubernetes.helm.HelmHistoryHandler;
@@ -123,6 +124,7 @@ public final class ShippedHandlers {
             new RestartHandler(clusters, clock),
             new RolloutHandler(clusters, clock),
             new RolloutStatusHandler(clusters, clock),
+            new DiagnoseHandler(clusters, clock),
             new InspectWorkloadHandler(clusters, clock),
             new WorkloadHealthHandler(clusters, clock),
             new ReadRouteHandler(clusters),

@@ -51,7 +51,8 @@ final class Bundles {
   static final List<String> MATCHED_PARTS = List.of("phrases");
 
   /** Found by key only. New sentences go here. */
-  private static final List<String> KEYED = List.of("temporal", "effects", "incidents", "steps");
+  private static final List<String> KEYED =
+      List.of("diagnosis", "temporal", "effects", "incidents", "steps");
 
   private static final String WIDE = "[\\u3000-\\u30FF\\u4E00-\\u9FFF\\uFF00-\\uFF60]";
 

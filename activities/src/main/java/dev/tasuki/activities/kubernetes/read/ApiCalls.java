@@ -50,10 +50,15 @@ final class ApiCalls {
    * @throws RunbookException {@code TARGET_INVALID} for what nothing can read
    */
   static <T> T get(KubernetesClient client, String path, Reader<T> reader) {
+    return get(client, path, "application/json", reader);
+  }
+
+  /** The same in another media type. */
+  static <T> T get(KubernetesClient client, String path, String accept, Reader<T> reader) {
     URI uri = uri(client, path);
     Duration most = RequestTimes.read(uri);
     CompletableFuture<HttpResponse<InputStream>> sent =
-        client.getHttpClient().sendAsync(request(client, uri, most), InputStream.class);
+        client.getHttpClient().sendAsync(request(client, uri, accept, most), InputStream.class);
     // On a thread of its own: a body that stops half-way would hold this one for ever.
     CompletableFuture<T> read =
         sent.thenApplyAsync(response -> read(client, response, reader), Thread::startVirtualThread);
@@ -81,12 +86,13 @@ final class ApiCalls {
         (server.endsWith("/") ? server.substring(0, server.length() - 1) : server) + path);
   }
 
-  private static HttpRequest request(KubernetesClient client, URI uri, Duration most) {
+  private static HttpRequest request(
+      KubernetesClient client, URI uri, String accept, Duration most) {
     return client
         .getHttpClient()
         .newHttpRequestBuilder()
         .uri(uri)
-        .header("Accept", "application/json")
+        .header("Accept", accept)
         .timeout(most.toMillis(), TimeUnit.MILLISECONDS)
         .build();
   }

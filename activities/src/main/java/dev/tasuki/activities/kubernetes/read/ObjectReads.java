@@ -134,11 +134,23 @@ public final class ObjectReads {
   }
 
   public Optional<ObjectNode> get(ResourceDefinitionContext of, String namespace, String name) {
+    return get(of, namespace, name, "application/json");
+  }
+
+  /** Only its metadata; the API server does not send the rest. */
+  public Optional<ObjectNode> metadata(
+      ResourceDefinitionContext of, String namespace, String name) {
+    return get(of, namespace, name, "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1");
+  }
+
+  private Optional<ObjectNode> get(
+      ResourceDefinitionContext of, String namespace, String name, String accept) {
     try {
       return Optional.of(
           ApiCalls.get(
               client,
               ApiPaths.collection(of, namespace) + "/" + name,
+              accept,
               body -> Json.mapper().readValue(body, ObjectNode.class)));
     } catch (KubernetesClientException e) {
       if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {

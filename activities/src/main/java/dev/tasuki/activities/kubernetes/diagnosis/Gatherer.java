@@ -1,0 +1,168 @@
+package dev.tasuki.activities.kubernetes.diagnosis;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
+import dev.tasuki.activities.kubernetes.view.Masks;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.diagnosis.Reads;
+import dev.tasuki.diagnosis.snapshot.LogLine;
+import dev.tasuki.diagnosis.snapshot.Read;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Reads what the rules ask for, in rounds of concurrent requests. A read that is denied, fails or
+ * is slow is named in the snapshot, and the others go on.
+ */
+public final class Gatherer {
+  private static final int ROUNDS = 8;
+
+  /** A quarter of what a worker may send to a cluster at once. */
+  private static final int AT_ONCE = 8;
+
+  private static final Duration ONE_ROUND = Duration.ofSeconds(8);
+
+  /** Leaves time to judge within one attempt of a read. */
+  private static final Duration ALL_ROUNDS = Duration.ofSeconds(14);
+
+  private final KubernetesClient client;
+  private final InstantSource clock;
+
+  public Gatherer(KubernetesClient client, InstantSource clock) {
+    this.client = client;
+    this.clock = clock;
+  }
+
+  /**
+   * The snapshot.
+   *
+   * @throws RuntimeException that of the list of the namespace's pods, if it failed: without them
+   *     nothing can be judged
+   */
+  public Snapshot gather(Diagnose.Input input) {
+    long end = System.nanoTime() + ALL_ROUNDS.toNanos();
+    SnapshotReads reader = new SnapshotReads(client, new Redaction());
+    Snapshot snapshot =
+        new Snapshot(clock.instant(), input, List.of(), Map.of(), List.of(), List.of());
+    for (int round = 0; round <= ROUNDS; round++) {
+      List<Read> reads = Reads.next(snapshot);
+      if (reads.isEmpty()) {
+        break;
+      }
+      long time = round == ROUNDS ? 0 : Math.min(ONE_ROUND.toNanos(), end - System.nanoTime());
+      snapshot = with(snapshot, reads, answers(reader, reads, time));
+    }
+    return snapshot;
+  }
+
+  private static List<Future<SnapshotReads.Answer>> answers(
+      SnapshotReads reader, List<Read> reads, long nanos) {
+    try (ExecutorService threads =
+        Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("diagnosis").factory())) {
+      return threads.invokeAll(
+          reads.stream()
+              .<Callable<SnapshotReads.Answer>>map(read -> () -> inTurn(reader, read))
+              .toList(),
+          nanos,
+          TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new RunbookException(RunbookError.TARGET_TRANSIENT, Text.of("cluster.stopping"), e);
+    }
+  }
+
+  /**
+   * Many alerts at once fill the worker's connections. Each try waits for one, until the round
+   * ends.
+   */
+  private static SnapshotReads.Answer inTurn(SnapshotReads reader, Read read) {
+    while (true) {
+      try {
+        return reader.read(read);
+      } catch (RuntimeException e) {
+        boolean busy =
+            Stream.of(e, e.getCause())
+                .anyMatch(
+                    cause ->
+                        cause instanceof RunbookException refused
+                            && refused.error() == RunbookError.TARGET_THROTTLED);
+        if (!busy || Thread.currentThread().isInterrupted()) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private Snapshot with(
+      Snapshot earlier, List<Read> reads, List<Future<SnapshotReads.Answer>> answers) {
+    List<Resource> objects = new ArrayList<>(earlier.objects());
+    Map<String, List<LogLine>> logs = new HashMap<>(earlier.logs());
+    List<String> answered = new ArrayList<>(earlier.answered());
+    List<Unread> unread = new ArrayList<>(earlier.unread());
+    Read pods = new Read.All("Pod", earlier.asked().namespace());
+    for (int i = 0; i < reads.size(); i++) {
+      Read read = reads.get(i);
+      Future<SnapshotReads.Answer> future = answers.get(i);
+      if (future.state() != Future.State.SUCCESS) {
+        if (read.equals(pods)) {
+          throw fatal(future, read);
+        }
+        unread.add(unread(read, future));
+        continue;
+      }
+      SnapshotReads.Answer answer = future.resultNow();
+      objects.addAll(answer.objects());
+      answer.log().ifPresent(lines -> logs.put(read.key(), lines));
+      if (answer.whole()) {
+        answered.add(read.key());
+      } else {
+        unread.add(new Unread(read.key(), Unread.Why.TOO_MANY, ""));
+      }
+    }
+    return new Snapshot(clock.instant(), earlier.asked(), objects, logs, answered, unread);
+  }
+
+  private static RuntimeException fatal(Future<?> future, Read read) {
+    return !future.isCancelled() && future.exceptionNow() instanceof RuntimeException failure
+        ? failure
+        : new RunbookException(
+            RunbookError.TARGET_TRANSIENT,
+            Text.of("diagnosis.pods-slow", read.key(), ONE_ROUND.toSeconds()));
+  }
+
+  private static Unread unread(Read read, Future<?> future) {
+    if (future.isCancelled()) {
+      return new Unread(read.key(), Unread.Why.SLOW, "");
+    }
+    Throwable failure = future.exceptionNow();
+    boolean denied =
+        failure instanceof KubernetesClientException e
+            && (e.getCode() == 401 || e.getCode() == 403);
+    String said =
+        failure instanceof KubernetesClientException e
+            ? KubernetesFailures.text(e)
+            : String.valueOf(failure.getMessage());
+    return new Unread(
+        read.key(),
+        denied ? Unread.Why.DENIED : Unread.Why.FAILED,
+        ShortText.of(Masks.over(said), 200));
+  }
+}

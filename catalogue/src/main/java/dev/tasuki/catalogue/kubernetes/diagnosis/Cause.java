@@ -1,0 +1,66 @@
+package dev.tasuki.catalogue.kubernetes.diagnosis;
+
+import dev.tasuki.catalogue.Bounds;
+import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.catalogue.kubernetes.ManagedBy;
+import java.util.List;
+
+/** One cause of a failure. */
+@TypeName("kubernetes.Diagnose.Cause")
+public record Cause(
+    @Describe(
+            value = "What kind of cause it is. Later releases may add kinds.",
+            example = "service-selector")
+        @Bounds(max = "32")
+        CauseKind kind,
+    @Describe(value = "The namespace of the object; empty for one that has none.", example = "shop")
+        @Bounds(max = "63")
+        String namespace,
+    @Describe(value = "Kind and name of the object at fault.", example = "Service/api")
+        @Bounds(max = "320")
+        String object,
+    @Describe(
+            value = "The workload in which it shows; empty for none.",
+            example = "Deployment/frontend")
+        @Bounds(max = "320")
+        String workload,
+    @Describe(
+            value = "A pod of that workload that fails; empty for none.",
+            example = "api-7c9d8-x2x4z")
+        @Bounds(max = "253")
+        String pod,
+    @Describe(value = "The container that fails; empty for none.", example = "api")
+        @Bounds(max = "63")
+        String container,
+    @Describe(
+            value = "False if it is only in the same namespace, and nothing ties it to `of`.",
+            example = "true")
+        boolean related,
+    @Describe(
+            value = "The cause in a sentence or two.",
+            example = "{ en: Service/api selects no pod. }")
+        Wording summary,
+    @Describe(value = "What shows it.", example = "[ { en: kubectl-edit changed it 3m ago. } ]")
+        @Bounds(max = "6")
+        List<Wording> evidence,
+    @Describe(value = "The rivals that were ruled out.", example = "[ { en: node n1 is Ready } ]")
+        @Bounds(max = "6")
+        List<Wording> ruledOut,
+    @Describe(
+            value = "What fails because of it.",
+            example = "[ { en: Deployment/frontend logs errors. } ]")
+        @Bounds(max = "6")
+        List<Wording> symptoms,
+    @Describe(value = "The proposed fix.", example = "{ action: roll-back, toRevision: 40 }")
+        Fix fix,
+    @Describe(
+            value = "What would take a change of the fix's object back.",
+            example = "{ tool: argocd, name: shop }")
+        ManagedBy managedBy) {
+  public Cause {
+    evidence = List.copyOf(evidence);
+    ruledOut = List.copyOf(ruledOut);
+    symptoms = List.copyOf(symptoms);
+  }
+}

@@ -1,0 +1,38 @@
+package dev.tasuki.catalogue.kubernetes.diagnosis;
+
+import dev.tasuki.catalogue.Bounds;
+import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.TypeName;
+import java.time.Instant;
+
+/** One entry of the timeline. */
+@TypeName("kubernetes.Diagnose.Change")
+public record Change(
+    @Describe(
+            value = "When. A writer's last time applies to all its fields.",
+            example = "2026-11-22T08:01:30Z")
+        Instant at,
+    @Describe(value = "The object's namespace.", example = "shop") @Bounds(max = "63")
+        String namespace,
+    @Describe(value = "Its kind and name.", example = "Service/api") @Bounds(max = "320")
+        String object,
+    @Describe(
+            value = "The field manager that wrote it; empty if unknown.",
+            example = "kubectl-edit")
+        @Bounds(max = "128")
+        String by,
+    @Describe(
+            value = "The fields; empty if the object was created or they are unknown.",
+            example = "spec.selector")
+        @Bounds(max = "200")
+        String field,
+    @Describe(
+            value = "The earlier value; empty if there was none or it is unknown.",
+            example = "api")
+        @Bounds(max = "200")
+        String before,
+    @Describe(
+            value = "The value since; empty if there is none or it is unknown.",
+            example = "api-server")
+        @Bounds(max = "200")
+        String after) {}

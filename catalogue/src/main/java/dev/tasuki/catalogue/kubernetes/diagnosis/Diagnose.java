@@ -1,0 +1,117 @@
+package dev.tasuki.catalogue.kubernetes.diagnosis;
+
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Bounds;
+import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
+import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.TypeName;
+import java.time.Duration;
+import java.util.List;
+
+/** {@code kubernetes.diagnose}: at most three causes of a failure, each with a proposed fix. */
+public final class Diagnose {
+  public static final ActionContract<Input, Output> CONTRACT =
+      ActionContract.read("kubernetes.diagnose", Input.class, Output.class)
+          .summary(
+              "Follows a failure through pods, Services, configuration and logs, names its cause and proposes a fix.")
+          .onCluster()
+          .rbac("", "configmaps", "get", "list")
+          .rbac("", "events", "list")
+          .rbac("", "limitranges", "list")
+          .rbac("", "namespaces", "get")
+          .rbac("", "nodes", "get", "list")
+          .rbac("", "persistentvolumeclaims", "list")
+          .rbac("", "persistentvolumes", "get")
+          .rbac("", "pods", "list")
+          .rbac("", "pods/log", "get")
+          .rbac("", "resourcequotas", "list")
+          .rbac("", "services", "get", "list")
+          .rbac("admissionregistration.k8s.io", "mutatingwebhookconfigurations", "list")
+          .rbac("admissionregistration.k8s.io", "validatingwebhookconfigurations", "list")
+          .rbac("apps", "controllerrevisions", "list")
+          .rbac("apps", "daemonsets", "list")
+          .rbac("apps", "deployments", "get", "list")
+          .rbac("apps", "replicasets", "list")
+          .rbac("apps", "statefulsets", "list")
+          .rbac("autoscaling", "horizontalpodautoscalers", "list")
+          .rbac("batch", "jobs", "list")
+          .rbac("batch", "cronjobs", "list")
+          .rbac("discovery.k8s.io", "endpointslices", "list")
+          .rbac("networking.k8s.io", "ingresses", "list")
+          .rbac("networking.k8s.io", "networkpolicies", "list")
+          .rbac("rbac.authorization.k8s.io", "rolebindings", "list")
+          .rbac("rbac.authorization.k8s.io", "roles", "list")
+          .rbac("storage.k8s.io", "storageclasses", "list")
+          .manual("kubectl get pods,services,endpointslices,events --namespace=${input.namespace}")
+          .build();
+
+  private Diagnose() {}
+
+  public record Input(
+      @Describe(value = "Its namespace.", example = "shop")
+          @Bounds(pattern = "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
+          String namespace,
+      @Describe(
+              value =
+                  "Kind and name of what fails; empty for the whole namespace. `Pod/NAME` means the pod's workload, even if the pod is gone.",
+              example = "Service/frontend")
+          @Preset("")
+          @Bounds(
+              pattern =
+                  "((Deployment|StatefulSet|DaemonSet|Pod|Job|CronJob|Service|Ingress)/"
+                      + Patterns.NAME
+                      + ")?")
+          String of,
+      @Describe(
+              value = "A change within this time is a suspect if other evidence points at it.",
+              example = "2h")
+          @Preset("2h")
+          @Bounds(min = "1m", max = "30d")
+          Duration recent) {}
+
+  @TypeName("kubernetes.Diagnose.Output")
+  public record Output(
+      @Describe(
+              value = "The workload behind `of`; empty if there is none, or several.",
+              example = "Deployment/frontend")
+          @Bounds(max = "320")
+          String workload,
+      @Describe(value = "Pods that it wants.", example = "3") long desired,
+      @Describe(value = "Pods that are available.", example = "2") long available,
+      @Describe(
+              value =
+                  "The likeliest first. Never empty while that workload has fewer pods available than it wants. An empty list does not prove health.",
+              example = "[ { kind: service-selector, object: Service/api } ]")
+          @Bounds(max = "3")
+          List<Cause> causes,
+      @Describe(
+              value = "The causes with their evidence and fixes, to be shown as it is.",
+              example = "{ en: Service/api selects no pod. }")
+          Wording finding,
+      @Describe(
+              value =
+                  "What was ruled out, what changed and what was checked, to be shown as it is.",
+              example = "{ en: Checked 3 workloads. }")
+          Wording details,
+      @Describe(
+              value = "Recent changes of the objects on the path, the latest first.",
+              example = "[ { object: Service/api, field: spec.selector } ]")
+          @Bounds(max = "20")
+          List<Change> changes,
+      @Describe(value = "The workloads and Services on the path.", example = "[ shop/Service/api ]")
+          @Bounds(max = "50")
+          List<String> checked,
+      @Describe(
+              value = "What could not be read. Rules that need it did not judge.",
+              example = "[ { what: shop/Role } ]")
+          @Bounds(max = "20")
+          List<Unread> unread) {
+    public Output {
+      causes = List.copyOf(causes);
+      changes = List.copyOf(changes);
+      checked = List.copyOf(checked);
+      unread = List.copyOf(unread);
+    }
+  }
+}

@@ -1,0 +1,270 @@
+package dev.tasuki.diagnosis;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.kubernetes.ManagedBy;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Wording;
+import dev.tasuki.diagnosis.change.Difference;
+import dev.tasuki.diagnosis.change.Timeline;
+import dev.tasuki.diagnosis.path.Setting;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The answer for a snapshot. It depends on nothing else, so the same snapshot gives the same
+ * answer.
+ */
+public final class Diagnosis {
+  private static final int LISTED = 6;
+  private static final ManagedBy NOBODY = new ManagedBy("", "", "");
+
+  private final Situation situation;
+  private final Cluster cluster;
+  private final List<Ranking.Ranked> causes;
+
+  private Diagnosis(Snapshot snapshot) {
+    situation = new Situation(snapshot);
+    cluster = situation.cluster();
+    causes = Ranking.of(situation);
+  }
+
+  public static Diagnose.Output of(Snapshot snapshot) {
+    return new Diagnosis(snapshot).output();
+  }
+
+  private Diagnose.Output output() {
+    Optional<Workload> workload = situation.subject().workload();
+    List<Resource> services =
+        situation.calls().stream()
+            .filter(call -> call.caller().map(situation::depth).orElse(0) >= 0)
+            .flatMap(call -> call.service().stream())
+            .distinct()
+            .toList();
+    List<Change> changes = changes(services);
+    return new Diagnose.Output(
+        workload.map(Workload::toString).orElse(""),
+        workload.map(Workload::desired).orElse(0L),
+        workload.map(Workload::available).orElse(0L),
+        causes.stream().map(this::cause).toList(),
+        Wording.of(finding(services)),
+        Wording.of(details(services, changes)),
+        changes,
+        Stream.concat(situation.path().stream().map(Workload::resource), services.stream())
+            .map(Resource::key)
+            .limit(50)
+            .toList(),
+        cluster.snapshot().unread().stream().limit(20).toList());
+  }
+
+  private List<Change> changes(List<Resource> services) {
+    Stream<Resource> used =
+        situation.path().stream()
+            .flatMap(
+                one ->
+                    Setting.sources(one).stream()
+                        .flatMap(id -> cluster.find(one.namespace(), id).stream()));
+    Stream<Resource> around =
+        Stream.of(
+                "NetworkPolicy",
+                "ResourceQuota",
+                "LimitRange",
+                "HorizontalPodAutoscaler",
+                "Ingress",
+                "Role")
+            .flatMap(cluster::all);
+    Stream<Resource> blamed =
+        causes.stream()
+            .flatMap(one -> cluster.find(one.suspect.namespace(), one.suspect.object()).stream())
+            .filter(
+                one -> situation.path().stream().map(Workload::resource).noneMatch(one::equals));
+    List<Resource> others =
+        Stream.of(services.stream(), used, around, blamed).flatMap(some -> some).toList();
+    return Timeline.of(
+            cluster,
+            situation.path(),
+            others,
+            situation.now().minus(cluster.snapshot().asked().recent()))
+        .stream()
+        .limit(20)
+        .toList();
+  }
+
+  private Cause cause(Ranking.Ranked ranked) {
+    Suspect suspect = ranked.suspect;
+    return new Cause(
+        suspect.kind(),
+        suspect.namespace(),
+        suspect.object(),
+        suspect.workload().map(Workload::toString).orElse(""),
+        suspect.pod(),
+        suspect.container(),
+        ranked.depth >= 0,
+        Wording.of(suspect.summary()),
+        worded(suspect.evidence()),
+        worded(suspect.rivals()),
+        worded(ranked.symptoms),
+        suspect.proposal().typed(fix(suspect)),
+        manager(suspect));
+  }
+
+  private static List<Wording> worded(Collection<Text> texts) {
+    return texts.stream().limit(LISTED).map(Wording::of).toList();
+  }
+
+  private ManagedBy manager(Suspect suspect) {
+    Fix fix = suspect.proposal().typed(Text.EMPTY);
+    return (fix.object().isEmpty()
+            ? cluster.find(suspect.namespace(), suspect.object())
+            : cluster.find(fix.namespace(), fix.object()))
+        .map(object -> object.json().path(Resource.MANAGED_BY))
+        .filter(JsonNode::isObject)
+        .map(by -> Json.convert(by, ManagedBy.class))
+        .orElse(NOBODY);
+  }
+
+  private Text fix(Suspect suspect) {
+    ManagedBy by = manager(suspect);
+    boolean lasting =
+        EnumSet.of(Fix.Action.RESTART, Fix.Action.RERUN, Fix.Action.MANUAL)
+            .contains(suspect.proposal().action());
+    return by.tool().isEmpty() || lasting
+        ? suspect.proposal().text()
+        : Text.join(
+            " ", suspect.proposal().text(), Text.of("diagnosis.managed", by.tool(), by.name()));
+  }
+
+  private Text finding(List<Resource> services) {
+    List<Text> parts = new ArrayList<>();
+    String of = cluster.snapshot().asked().of();
+    if (!situation.subject().exists()) {
+      parts.add(
+          Text.of(
+              "diagnosis.gone",
+              of.isEmpty() ? "Namespace/" + situation.namespace() : of,
+              situation.namespace()));
+    }
+    for (Ranking.Ranked cause : causes) {
+      parts.add(told(cause, cause.equals(causes.getFirst())));
+    }
+    if (causes.isEmpty() && (situation.subject().exists() || !situation.path().isEmpty())) {
+      parts.add(Text.of("diagnosis.nothing", situation.namespace()));
+      situation.subject().workload().map(Phrases::available).ifPresent(parts::add);
+      parts.add(checked(services));
+    }
+    parts.add(unread());
+    return joined(parts);
+  }
+
+  /** The first cause in full, the others briefly. */
+  private Text told(Ranking.Ranked cause, boolean first) {
+    Suspect suspect = cause.suspect;
+    String namespace =
+        suspect.namespace().isEmpty()
+            ? suspect.workload().map(Workload::namespace).orElse(situation.namespace())
+            : suspect.namespace();
+    List<Text> parts = new ArrayList<>();
+    parts.add(
+        cause.depth < 0
+            ? Text.of("diagnosis.elsewhere", namespace)
+            : first ? Text.of("diagnosis.in", namespace) : Text.of("diagnosis.also", namespace));
+    parts.add(suspect.summary());
+    parts.addAll(suspect.evidence().stream().limit(first ? 4 : 2).toList());
+    cause.symptoms.stream()
+        .filter(symptom -> first && !suspect.evidence().contains(symptom))
+        .limit(2)
+        .forEach(parts::add);
+    if (first && suspect.kind() == CauseKind.CRASH) {
+      parts.add(rivals(suspect));
+    }
+    // Another workload's pods are not for this alert to replace.
+    if (cause.depth >= 0 || suspect.workload().isEmpty()) {
+      parts.add(fix(suspect));
+    }
+    return joined(parts);
+  }
+
+  private Text details(List<Resource> services, List<Change> changes) {
+    List<Text> parts = new ArrayList<>();
+    causes.stream().limit(1).forEach(cause -> parts.add(rivals(cause.suspect)));
+    if (!changes.isEmpty()) {
+      parts.add(
+          Text.of(
+              "diagnosis.changes",
+              Text.join("; ", ShortList.ofTexts(changes.stream().map(this::change).toList(), 5))));
+    }
+    parts.add(checked(services));
+    parts.add(unread());
+    return joined(parts);
+  }
+
+  private Text change(Change change) {
+    Text what =
+        change.field().isEmpty()
+            ? Text.of("diagnosis.change-created")
+            : change.before().equals(change.after())
+                ? Text.literal(change.field())
+                : new Difference(change.field(), change.before(), change.after()).text();
+    return Text.of(
+        "diagnosis.change",
+        change.object(),
+        what,
+        situation.age(change.at()),
+        change.by().isEmpty() ? "?" : change.by());
+  }
+
+  private static Text rivals(Suspect suspect) {
+    return suspect.rivals().isEmpty()
+        ? Text.EMPTY
+        : Text.of("diagnosis.ruled-out", Text.join("; ", suspect.rivals()));
+  }
+
+  private Text checked(List<Resource> services) {
+    return Text.of(
+        "diagnosis.checked",
+        situation.examined().size(),
+        services.size(),
+        cluster.snapshot().logs().size());
+  }
+
+  private Text unread() {
+    List<Text> unread =
+        cluster.snapshot().unread().stream()
+            .map(one -> Text.join(" ", one.what(), why(one.why())))
+            .toList();
+    return unread.isEmpty()
+        ? Text.EMPTY
+        : Text.of("diagnosis.unread", Text.join(", ", ShortList.ofTexts(unread, 3)));
+  }
+
+  private static Text why(Unread.Why why) {
+    return switch (why) {
+      case DENIED -> Text.of("diagnosis.denied");
+      case SLOW -> Text.of("diagnosis.slow");
+      case TOO_MANY -> Text.of("diagnosis.too-many");
+      case FAILED -> Text.of("diagnosis.error");
+    };
+  }
+
+  private static Text joined(List<Text> parts) {
+    return Text.join(" ", parts.stream().filter(part -> !part.isEmpty()).toList());
+  }
+}

@@ -1,0 +1,203 @@
+package dev.tasuki.diagnosis;
+
+import dev.tasuki.diagnosis.path.ClusterNames;
+import dev.tasuki.diagnosis.path.ErrorKind;
+import dev.tasuki.diagnosis.path.ErrorLine;
+import dev.tasuki.diagnosis.path.Refusal;
+import dev.tasuki.diagnosis.path.Setting;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.snapshot.Container;
+import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.diagnosis.snapshot.Read;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Says what else a snapshot needs. Whoever gathers one asks again after each round, until nothing
+ * is left. No read covers more than a namespace, except for lists of which a cluster has few.
+ */
+public final class Reads {
+  private static final int LOGS = 80;
+  private static final int PODS_OF_ONE = 2;
+  private static final int NAMESPACES = 4;
+  private static final int BY_NAME = 20;
+  private static final List<String> EVERYWHERE =
+      List.of(
+          "Pod",
+          "Deployment",
+          "ReplicaSet",
+          "StatefulSet",
+          "DaemonSet",
+          "ControllerRevision",
+          "Service",
+          "EndpointSlice",
+          "ConfigMap",
+          "NetworkPolicy",
+          "Event");
+  private static final List<String> AT_HOME =
+      List.of(
+          "Job",
+          "CronJob",
+          "Ingress",
+          "HorizontalPodAutoscaler",
+          "PersistentVolumeClaim",
+          "ResourceQuota",
+          "LimitRange");
+
+  private final Situation situation;
+  private final Set<Read> reads = new LinkedHashSet<>();
+
+  private Reads(Situation situation) {
+    this.situation = situation;
+  }
+
+  /** Those that were not tried yet. */
+  public static List<Read> next(Snapshot snapshot) {
+    Set<String> tried = new HashSet<>(snapshot.answered());
+    snapshot.unread().forEach(one -> tried.add(one.what()));
+    Reads needs = new Reads(new Situation(snapshot));
+    needs.namespaces();
+    needs.logs().limit(LOGS).forEach(needs.reads::add);
+    needs.situation.examined().forEach(needs::around);
+    needs.names();
+    return needs.reads.stream().filter(read -> !tried.contains(read.key())).toList();
+  }
+
+  private void namespaces() {
+    String home = situation.namespace();
+    whole(home);
+    AT_HOME.forEach(kind -> all(kind, home));
+    situation.calls().stream()
+        .filter(call -> call.address().maybeInCluster())
+        .sorted(Comparator.comparing(call -> !call.fails()))
+        .flatMap(
+            call ->
+                call.caller().map(caller -> call.address().namespace(caller.namespace())).stream())
+        .filter(
+            namespace -> !namespace.equals(home) && namespace.matches("[a-z0-9][-a-z0-9]{0,62}"))
+        .distinct()
+        .limit(NAMESPACES)
+        .forEach(this::whole);
+  }
+
+  private void whole(String namespace) {
+    reads.add(new Read.One("Namespace", "", namespace));
+    EVERYWHERE.forEach(kind -> all(kind, namespace));
+  }
+
+  /** Of pods that fail first, then along the path. */
+  private Stream<Read> logs() {
+    return situation.examined().stream()
+        .filter(one -> situation.depth(one) >= 0 || !situation.failing(one).isEmpty())
+        .sorted(Comparator.comparing(one -> situation.failing(one).isEmpty()))
+        .flatMap(
+            one ->
+                Stream.concat(situation.failing(one).stream(), one.live().stream())
+                    .distinct()
+                    .limit(PODS_OF_ONE))
+        .flatMap(pod -> pod.containers().stream().flatMap(container -> logs(pod, container)));
+  }
+
+  private Stream<Read> logs(Pod pod, Container container) {
+    if (container.completed()
+        || (!container.running() && container.end().isEmpty())
+        || situation
+            .cluster()
+            .find("Node", "", pod.node())
+            .filter(node -> node.condition("Ready", "True").isEmpty())
+            .isPresent()) {
+      return Stream.empty();
+    }
+    // Until it runs again, its present log is that of the run that ended.
+    return container.running()
+            && container.restarts() > 0
+            && situation.within(Duration.ofHours(1), container.ended())
+        ? Stream.of(pod.log(container, false), pod.log(container, true))
+        : Stream.of(pod.log(container, false));
+  }
+
+  /** What only matters for a workload that shows a failure. */
+  private void around(Workload workload) {
+    List<Pod> failing = situation.failing(workload);
+    List<ErrorLine> errors = situation.errors(workload);
+    String namespace = workload.namespace();
+    boolean refused = Refusal.of(situation, workload).isPresent();
+    if (failing.isEmpty()
+        && errors.isEmpty()
+        && !workload.lacksPods()
+        && !refused
+        && workload.pods().stream().allMatch(Pod::live)) {
+      return;
+    }
+    Stream.concat(failing.stream(), workload.pods().stream().filter(pod -> !pod.live()))
+        .map(Pod::node)
+        .filter(node -> !node.isEmpty())
+        .distinct()
+        .limit(BY_NAME)
+        .forEach(node -> reads.add(new Read.One("Node", "", node)));
+    if (!failing.isEmpty() || !errors.isEmpty()) {
+      Setting.sources(workload).stream()
+          .filter(source -> source.startsWith("Secret/"))
+          .limit(BY_NAME)
+          .forEach(
+              source ->
+                  reads.add(
+                      new Read.One("Secret", namespace, source.substring("Secret/".length()))));
+    }
+    if (failing.stream().anyMatch(pod -> pod.node().isEmpty())) {
+      all("Node", "");
+      volumes(namespace);
+    }
+    if (refused || failing.stream().anyMatch(pod -> pod.worst().outOfMemory())) {
+      List.of("ResourceQuota", "LimitRange").forEach(kind -> all(kind, namespace));
+      List.of("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration")
+          .forEach(kind -> all(kind, ""));
+    }
+    if (errors.stream().anyMatch(error -> error.kind() == ErrorKind.FORBIDDEN)) {
+      List.of("Role", "RoleBinding").forEach(kind -> all(kind, namespace));
+    }
+  }
+
+  private void volumes(String namespace) {
+    all("PersistentVolumeClaim", namespace);
+    all("StorageClass", "");
+    Set<String> waiting =
+        situation.workloads().stream()
+            .flatMap(one -> one.live().stream())
+            .filter(pod -> pod.node().isEmpty())
+            .flatMap(
+                pod -> pod.resource().at("/spec/volumes").findValuesAsText("claimName").stream())
+            .collect(Collectors.toSet());
+    situation
+        .cluster()
+        .all("PersistentVolumeClaim", namespace)
+        .filter(claim -> waiting.contains(claim.name()))
+        .map(claim -> claim.text("/spec/volumeName"))
+        .filter(name -> !name.isEmpty())
+        .limit(BY_NAME)
+        .forEach(name -> reads.add(new Read.One("PersistentVolume", "", name)));
+  }
+
+  /** The cluster's DNS, once a name has not been found or a request has timed out. */
+  private void names() {
+    if (situation.examined().stream()
+        .flatMap(one -> situation.errors(one).stream())
+        .anyMatch(error -> error.kind() == ErrorKind.NAME || error.kind() == ErrorKind.TIMEOUT)) {
+      reads.add(new Read.One("Service", ClusterNames.NAMESPACE, ClusterNames.SERVICE));
+      reads.add(new Read.One("ConfigMap", ClusterNames.NAMESPACE, ClusterNames.COREDNS));
+      reads.add(new Read.One("Deployment", ClusterNames.NAMESPACE, ClusterNames.COREDNS));
+    }
+  }
+
+  private void all(String kind, String namespace) {
+    reads.add(new Read.All(kind, namespace));
+  }
+}

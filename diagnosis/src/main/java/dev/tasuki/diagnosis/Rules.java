@@ -1,0 +1,120 @@
+package dev.tasuki.diagnosis;
+
+import dev.tasuki.diagnosis.rule.CallRule;
+import dev.tasuki.diagnosis.rule.Rule;
+import dev.tasuki.diagnosis.rule.WorkloadRule;
+import dev.tasuki.diagnosis.rule.admission.CreationRefused;
+import dev.tasuki.diagnosis.rule.admission.PodSecurityRefuses;
+import dev.tasuki.diagnosis.rule.admission.QuotaRefuses;
+import dev.tasuki.diagnosis.rule.admission.WebhookRefuses;
+import dev.tasuki.diagnosis.rule.container.ApiForbidden;
+import dev.tasuki.diagnosis.rule.container.CommandFails;
+import dev.tasuki.diagnosis.rule.container.ConfigMissing;
+import dev.tasuki.diagnosis.rule.container.Crashes;
+import dev.tasuki.diagnosis.rule.container.FailsSinceEdit;
+import dev.tasuki.diagnosis.rule.container.ImageNotPulled;
+import dev.tasuki.diagnosis.rule.container.InitHangs;
+import dev.tasuki.diagnosis.rule.container.OutOfMemory;
+import dev.tasuki.diagnosis.rule.container.PortInUse;
+import dev.tasuki.diagnosis.rule.container.ProbeFails;
+import dev.tasuki.diagnosis.rule.container.StartBlocked;
+import dev.tasuki.diagnosis.rule.network.CredentialsRejected;
+import dev.tasuki.diagnosis.rule.network.DnsDown;
+import dev.tasuki.diagnosis.rule.network.EntryMissing;
+import dev.tasuki.diagnosis.rule.network.IngressMisroutes;
+import dev.tasuki.diagnosis.rule.network.LocalTrafficOnly;
+import dev.tasuki.diagnosis.rule.network.PolicyBlocks;
+import dev.tasuki.diagnosis.rule.network.ScaledToZero;
+import dev.tasuki.diagnosis.rule.network.SelectsNoPod;
+import dev.tasuki.diagnosis.rule.network.SelectsOtherPods;
+import dev.tasuki.diagnosis.rule.network.ServiceMissing;
+import dev.tasuki.diagnosis.rule.network.WrongCorefile;
+import dev.tasuki.diagnosis.rule.network.WrongDnsPolicy;
+import dev.tasuki.diagnosis.rule.network.WrongPort;
+import dev.tasuki.diagnosis.rule.network.WrongTargetPort;
+import dev.tasuki.diagnosis.rule.node.AffinityUnmet;
+import dev.tasuki.diagnosis.rule.node.ClaimUnusable;
+import dev.tasuki.diagnosis.rule.node.Evicted;
+import dev.tasuki.diagnosis.rule.node.HostPortTaken;
+import dev.tasuki.diagnosis.rule.node.NoNodeSelected;
+import dev.tasuki.diagnosis.rule.node.NoRoom;
+import dev.tasuki.diagnosis.rule.node.NodeDown;
+import dev.tasuki.diagnosis.rule.node.NodesCordoned;
+import dev.tasuki.diagnosis.rule.node.NodesTainted;
+import dev.tasuki.diagnosis.rule.node.OnlyOneNode;
+import dev.tasuki.diagnosis.rule.node.Preempted;
+import dev.tasuki.diagnosis.rule.node.Unschedulable;
+import dev.tasuki.diagnosis.rule.node.VolumeElsewhere;
+import dev.tasuki.diagnosis.rule.workload.AutoscalerFails;
+import dev.tasuki.diagnosis.rule.workload.FinalizerHolds;
+import dev.tasuki.diagnosis.rule.workload.JobFails;
+import dev.tasuki.diagnosis.rule.workload.RolloutPaused;
+import dev.tasuki.diagnosis.rule.workload.SidecarKeepsJobOpen;
+import dev.tasuki.diagnosis.rule.workload.StrategyStopsAll;
+import dev.tasuki.diagnosis.rule.workload.Unavailable;
+import java.util.List;
+
+/** All rules. In a list of which the first counts, a rule comes after its rivals. */
+final class Rules {
+  static final List<WorkloadRule> OF_WORKLOADS =
+      List.of(
+          new NodeDown(),
+          new QuotaRefuses(),
+          new PodSecurityRefuses(),
+          new WebhookRefuses(),
+          new CreationRefused(),
+          new Evicted(),
+          new ClaimUnusable(),
+          new NoNodeSelected(),
+          new Preempted(),
+          new VolumeElsewhere(),
+          new NodesCordoned(),
+          new NodesTainted(),
+          new HostPortTaken(),
+          new AffinityUnmet(),
+          new NoRoom(),
+          new Unschedulable(),
+          new ImageNotPulled(),
+          new ConfigMissing(),
+          new OutOfMemory(),
+          new StartBlocked(),
+          new CommandFails(),
+          new ApiForbidden(),
+          new PortInUse(),
+          new SidecarKeepsJobOpen(),
+          new JobFails(),
+          new FailsSinceEdit(),
+          new OnlyOneNode(),
+          new ProbeFails(),
+          new InitHangs(),
+          new Crashes(),
+          new RolloutPaused(),
+          new Unavailable());
+
+  static final List<CallRule> OF_CALLS =
+      List.of(
+          new WrongDnsPolicy(),
+          new DnsDown(),
+          new ServiceMissing(),
+          new WrongCorefile(),
+          new WrongPort(),
+          new SelectsNoPod(),
+          new ScaledToZero(),
+          new SelectsOtherPods(),
+          new WrongTargetPort(),
+          new LocalTrafficOnly(),
+          new CredentialsRejected());
+
+  /** A policy can stop a call that has another fault too. */
+  static final CallRule POLICIES = new PolicyBlocks();
+
+  static final List<Rule> OTHERS =
+      List.of(
+          new StrategyStopsAll(),
+          new AutoscalerFails(),
+          new IngressMisroutes(),
+          new EntryMissing(),
+          new FinalizerHolds());
+
+  private Rules() {}
+}

@@ -1,0 +1,93 @@
+package dev.tasuki.diagnosis.change;
+
+import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The present release of a workload, compared with the last one that is not known to fail.
+ *
+ * @param at when its template was first rolled out
+ * @param pods those that have its template
+ */
+public record Release(
+    long revision, Instant at, List<Pod> pods, Revision previous, List<Difference> differences) {
+  public Release {
+    pods = List.copyOf(pods);
+    differences = List.copyOf(differences);
+  }
+
+  /** Absent if the workload has had only one release, or its last change was a rollback. */
+  public static Optional<Release> of(Cluster cluster, Workload workload) {
+    List<Revision> all = Revision.of(cluster, workload);
+    if (all.isEmpty()) {
+      return Optional.empty();
+    }
+    Revision present = all.getLast();
+    List<Revision> same =
+        all.stream().filter(one -> one.template().equals(present.template())).toList();
+    Instant at =
+        same.stream()
+            .map(one -> one.resource().created())
+            .min(Comparator.naturalOrder())
+            .orElseThrow();
+    List<Revision> earlier =
+        all.reversed().stream()
+            .filter(
+                one -> !same.contains(one) && !one.template().path("containers").isMissingNode())
+            .toList();
+    List<Pod> pods = same.stream().flatMap(one -> one.pods().stream()).toList();
+    return earlier.stream()
+        .filter(Revision::serves)
+        .findFirst()
+        .or(
+            () ->
+                earlier.stream()
+                    .filter(
+                        one ->
+                            one.resource()
+                                .name()
+                                .equals(workload.resource().text("/status/currentRevision")))
+                    .findFirst())
+        .or(
+            () ->
+                earlier.stream()
+                    .filter(one -> !one.resource().created().isAfter(at) && !failed(cluster, one))
+                    .findFirst())
+        .map(
+            previous ->
+                new Release(
+                    present.number(),
+                    at,
+                    pods,
+                    previous,
+                    Difference.between(previous.template(), present.template())));
+  }
+
+  /** Its pods fail, or their events show that they did before they were replaced. */
+  private static boolean failed(Cluster cluster, Revision revision) {
+    return revision.fails()
+        || cluster
+            .events(revision.resource().namespace())
+            .anyMatch(
+                event ->
+                    event.is("BackOff")
+                        && event.about().startsWith(revision.resource().name() + "-"));
+  }
+
+  /** Pods of the earlier revision are Ready at this moment. */
+  public boolean previousServes() {
+    return previous.serves();
+  }
+
+  /** The differences in whose path the pattern is found. */
+  public List<Difference> touching(String fields) {
+    Pattern pattern = Pattern.compile(fields);
+    return differences.stream().filter(one -> pattern.matcher(one.path()).find()).toList();
+  }
+}

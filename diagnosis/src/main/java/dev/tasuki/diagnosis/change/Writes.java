@@ -1,0 +1,149 @@
+package dev.tasuki.diagnosis.change;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
+import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.values.message.ShortText;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads from an object's managedFields and last-applied copy who wrote what, and when. */
+public final class Writes {
+  private static final Set<String> CONTROLLERS =
+      Set.of("kube-controller-manager", "kubelet", "kube-scheduler");
+
+  private Writes() {}
+
+  /** The edits since it was created, the latest first. */
+  public static List<Change> edits(Resource object) {
+    return object.list("/metadata/managedFields").stream()
+        .filter(
+            entry ->
+                !entry.path("subresource").asText().equals("status")
+                    && !CONTROLLERS.contains(entry.path("manager").asText()))
+        .filter(entry -> Fields.time(entry.path("time")).isAfter(object.created()))
+        .map(
+            entry ->
+                change(
+                    object,
+                    Fields.time(entry.path("time")),
+                    entry.path("manager").asText(),
+                    String.join(", ", fields("", entry.path("fieldsV1"), 0))))
+        .filter(change -> !change.field().isEmpty())
+        .sorted(Comparator.comparing(Change::at).reversed())
+        .toList();
+  }
+
+  /** The latest edit of a field whose path contains this. */
+  public static Optional<Change> edit(Resource object, String field) {
+    return edits(object).stream().filter(change -> change.field().contains(field)).findFirst();
+  }
+
+  /** The latest edit of the data of a ConfigMap or Secret. */
+  public static Optional<Change> dataEdit(Cluster cluster, Resource object) {
+    return removal(cluster, object).or(() -> edit(object, "data"));
+  }
+
+  /**
+   * Removing a key leaves no time in managedFields. It shows in that the object has a higher
+   * resourceVersion than others that were written later; the edit came after the last of those.
+   */
+  private static Optional<Change> removal(Cluster cluster, Resource object) {
+    Instant known = written(object).plusSeconds(2);
+    long version = object.number("/metadata/resourceVersion");
+    return Optional.of(
+            Fields.latest(
+                Stream.of("Pod", "ReplicaSet", "EndpointSlice")
+                    .flatMap(kind -> cluster.all(kind, object.namespace()))
+                    .filter(other -> other.number("/metadata/resourceVersion") < version)
+                    .map(Writes::written)))
+        .filter(at -> at.isAfter(known) && !object.list("/metadata/managedFields").isEmpty())
+        .map(at -> change(object, at, "", ""));
+  }
+
+  /**
+   * The latest change of a replica count. {@code kubectl scale} leaves no time in managedFields,
+   * only an event.
+   */
+  public static Optional<Change> scaling(Cluster cluster, Resource workload) {
+    return edit(workload, "spec.replicas")
+        .or(
+            () ->
+                workload.list("/metadata/managedFields").stream()
+                    .filter(entry -> entry.path("subresource").asText().equals("scale"))
+                    .findFirst()
+                    .flatMap(
+                        entry ->
+                            cluster
+                                .events(workload)
+                                .filter(event -> event.is("ScalingReplicaSet"))
+                                .findFirst()
+                                .map(
+                                    event ->
+                                        change(
+                                            workload,
+                                            event.at(),
+                                            entry.path("manager").asText(),
+                                            "spec.replicas"))));
+  }
+
+  /** When it was created or last written. */
+  public static Instant written(Resource object) {
+    return Fields.latest(
+        Stream.concat(
+            Stream.of(object.created()),
+            object.list("/metadata/managedFields").stream()
+                .map(entry -> Fields.time(entry.path("time")))));
+  }
+
+  public static Change creation(Resource object) {
+    return change(object, object.created(), object.text("/metadata/managedFields/0/manager"), "");
+  }
+
+  /** What {@code kubectl apply} last set there, if that is not the present value. */
+  public static Optional<JsonNode> earlier(Resource object, String pointer) {
+    return Optional.of(object.at("/" + Resource.LAST_APPLIED + pointer))
+        .filter(value -> !value.isMissingNode() && !value.equals(object.at(pointer)));
+  }
+
+  /** The values that {@code kubectl apply} set and that are different now. */
+  public static List<Difference> drift(Resource object) {
+    return Difference.between(object.at("/" + Resource.LAST_APPLIED), object.json()).stream()
+        .filter(one -> !one.before().isEmpty() && !one.path().startsWith("metadata.annotations"))
+        .toList();
+  }
+
+  private static List<String> fields(String path, JsonNode owned, int depth) {
+    List<String> fields = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> field : owned.properties()) {
+      if (field.getKey().startsWith("f:") && !field.getKey().equals("f:annotations")) {
+        String inner = path + field.getKey().substring(2);
+        List<String> deeper =
+            depth < (inner.startsWith("metadata") ? 2 : 1)
+                ? fields(inner + ".", field.getValue(), depth + 1)
+                : List.of();
+        fields.addAll(deeper.isEmpty() && !inner.equals("metadata") ? List.of(inner) : deeper);
+      }
+    }
+    return fields;
+  }
+
+  private static Change change(Resource object, Instant at, String by, String field) {
+    return new Change(
+        at,
+        object.namespace(),
+        object.id(),
+        ShortText.of(by, 128),
+        ShortText.of(field, 200),
+        "",
+        "");
+  }
+}

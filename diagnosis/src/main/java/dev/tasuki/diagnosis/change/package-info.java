@@ -1,0 +1,5 @@
+/** What changed, when and by whom. Start with {@link Release} and {@link Writes}. */
+@NullMarked
+package dev.tasuki.diagnosis.change;
+
+import org.jspecify.annotations.NullMarked;

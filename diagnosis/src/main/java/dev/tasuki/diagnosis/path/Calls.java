@@ -1,0 +1,165 @@
+package dev.tasuki.diagnosis.path;
+
+import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds what a workload calls, in its configuration and in its error lines. */
+record Calls(Cluster cluster, Services services, Workload caller, Map<String, Instant> recoveries) {
+  private static final int HOPS = 2;
+  private static final Pattern NAMES_HOST =
+      Pattern.compile(
+          "(?i).*(HOST(NAME)?|ADDR(ESS)?|SERVER|ENDPOINT|UPSTREAM|BACKEND|BROKER|URL|URI)S?");
+  private static final Pattern NAMES_ITSELF =
+      Pattern.compile("(?i).*(LISTEN|BIND|ADVERTISE|NO_PROXY).*");
+  private static final Pattern BARE_HOST = Pattern.compile("[a-z][-a-z0-9.]{0,252}");
+
+  /** kube-proxy takes a moment to see a change. */
+  private static final Duration SETTLING = Duration.ofSeconds(5);
+
+  /** The calls, and the errors that name no address. */
+  record Found(List<Call> calls, List<ErrorLine> otherErrors) {}
+
+  Found find() {
+    List<Call> calls = configured();
+    List<ErrorLine> others = new ArrayList<>();
+    for (ErrorLine error : ErrorLine.of(cluster, caller)) {
+      Optional<Call> named = named(error, calls);
+      if (named.isEmpty()) {
+        others.add(error);
+      } else if (!stale(error, named.get())) {
+        calls.remove(named.get());
+        calls.add(
+            named
+                .get()
+                .with(Stream.concat(named.get().errors().stream(), Stream.of(error)).toList()));
+      }
+    }
+    return new Found(calls, others);
+  }
+
+  private List<Call> configured() {
+    Map<Address, Call> calls = new LinkedHashMap<>();
+    List<Setting> variables = Setting.variables(cluster, caller);
+    for (Setting setting : variables) {
+      if (NAMES_ITSELF.matcher(setting.name()).matches()) {
+        continue;
+      }
+      if (NAMES_HOST.matcher(setting.name()).matches()
+          && BARE_HOST.matcher(setting.value()).matches()) {
+        Optional<Setting> port =
+            variables.stream()
+                .filter(
+                    one ->
+                        one.container().equals(setting.container())
+                            && one.name().equalsIgnoreCase(setting.portName()))
+                .findFirst();
+        Address address =
+            new Address(
+                setting.value(), port.map(one -> (int) Fields.quantity(one.value())).orElse(0));
+        calls.putIfAbsent(address, call(address, Optional.of(setting), port));
+      }
+      Address.in(setting.value())
+          .forEach(
+              address ->
+                  calls.putIfAbsent(
+                      address, call(address, Optional.of(setting), Optional.empty())));
+    }
+    for (Setting text : Setting.texts(cluster, caller)) {
+      Address.in(text.value())
+          .forEach(
+              address ->
+                  calls.putIfAbsent(address, call(address, Optional.of(text), Optional.empty())));
+    }
+    return new ArrayList<>(calls.values());
+  }
+
+  private Call call(Address address, Optional<Setting> setting, Optional<Setting> port) {
+    return new Call(
+        Optional.of(caller), address, setting, port, services.at(address, caller), List.of());
+  }
+
+  /** The call that an error line is about. */
+  private Optional<Call> named(ErrorLine error, List<Call> known) {
+    List<Call> candidates =
+        Address.in(error.text()).stream()
+            .filter(address -> address.port() != 53)
+            .map(
+                address ->
+                    known.stream()
+                        .filter(call -> same(call, address))
+                        .findFirst()
+                        .orElseGet(() -> call(address, Optional.empty(), Optional.empty())))
+            .filter(
+                call ->
+                    call.service()
+                            .filter(service -> services.backends(service).equals(List.of(caller)))
+                            .isEmpty()
+                        || call.setting().isPresent())
+            .toList();
+    List<String> words = List.of(error.text().toLowerCase(Locale.ROOT).split("[^-a-z0-9./]+", -1));
+    return candidates.stream()
+        .filter(call -> call.setting().isPresent() || call.service().isPresent())
+        .min(Comparator.comparing(call -> call.setting().isEmpty()))
+        .or(() -> candidates.stream().filter(_ -> error.kind() != ErrorKind.OTHER).findFirst())
+        .or(() -> known.stream().filter(call -> words.contains(call.address().host())).findFirst());
+  }
+
+  private boolean same(Call call, Address address) {
+    boolean host =
+        call.address().host().equals(address.host())
+            || (call.address().isLocal() && address.isLocal())
+            || (call.service().isPresent() && call.service().equals(services.at(address, caller)));
+    return host && (address.port() == 0 || address.port() == call.address().port());
+  }
+
+  /** Since the error the Service was edited or got its first Ready pod, or one behind it did. */
+  private boolean stale(ErrorLine error, Call call) {
+    return error.pod().ready()
+        && call.service()
+            .filter(
+                service ->
+                    error
+                        .at()
+                        .isBefore(
+                            recoveries.computeIfAbsent(
+                                service.key() + error.kind(),
+                                _ -> recovered(service, error.kind(), HOPS))))
+            .isPresent();
+  }
+
+  private Instant recovered(Resource service, ErrorKind kind, int hops) {
+    List<Workload> backends = services.backends(service);
+    Instant serving =
+        backends.stream()
+            .flatMap(one -> one.ready().stream())
+            .map(Pod::readySince)
+            .min(Comparator.naturalOrder())
+            .orElse(Instant.EPOCH);
+    Stream<Instant> behind =
+        backends.stream()
+            .filter(_ -> hops > 0 && kind == ErrorKind.ANSWER)
+            .flatMap(one -> new Calls(cluster, services, one, recoveries).configured().stream())
+            .flatMap(call -> call.service().stream())
+            .map(next -> recovered(next, kind, hops - 1));
+    return Fields.latest(
+        Stream.concat(
+            Stream.of(
+                Writes.written(service), kind.unanswered() ? serving.plus(SETTLING) : serving),
+            behind));
+  }
+}

@@ -1,0 +1,98 @@
+package dev.tasuki.diagnosis.path;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Selectors;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Ties Services to their addresses, workloads and ports. */
+public final class Services {
+  private final Cluster cluster;
+  private final List<Workload> workloads;
+  private final Map<Resource, List<Workload>> backends = new HashMap<>();
+
+  Services(Cluster cluster, List<Workload> workloads) {
+    this.cluster = cluster;
+    this.workloads = workloads;
+  }
+
+  /** The Service behind a name, a cluster IP or the IP of one of its pods. */
+  Optional<Resource> at(Address address, Workload caller) {
+    if (!address.isIp()) {
+      return cluster.find("Service", address.namespace(caller.namespace()), address.service());
+    }
+    return cluster
+        .all("Service")
+        .filter(service -> service.text("/spec/clusterIP").equals(address.host()))
+        .findFirst();
+  }
+
+  /** The workloads whose pods it selects, or would if they had some. */
+  public List<Workload> backends(Resource service) {
+    JsonNode selector = service.at("/spec/selector");
+    return backends.computeIfAbsent(
+        service,
+        _ ->
+            workloads.stream()
+                .filter(
+                    one ->
+                        !selector.isEmpty()
+                            && one.namespace().equals(service.namespace())
+                            && (!one.isJob() || !one.live().isEmpty()))
+                .filter(
+                    one ->
+                        Selectors.has(selector, one.podLabels())
+                            || one.live().stream()
+                                .anyMatch(pod -> Selectors.has(selector, pod.resource().labels())))
+                .toList());
+  }
+
+  /** The ready endpoints of its EndpointSlices. */
+  public List<JsonNode> endpoints(Resource service) {
+    return cluster
+        .all("EndpointSlice", service.namespace())
+        .filter(slice -> service.name().equals(slice.labels().get("kubernetes.io/service-name")))
+        .flatMap(slice -> slice.list("/endpoints").stream())
+        .filter(endpoint -> endpoint.at("/conditions/ready").asBoolean(true))
+        .toList();
+  }
+
+  /** The ports that a workload's containers declare, or at which they are probed. */
+  public static List<Integer> ports(Workload workload) {
+    return workload.containers().stream()
+        .flatMap(
+            container ->
+                Stream.concat(
+                    container.findValues("containerPort").stream(),
+                    container.findValues("port").stream()))
+        .filter(JsonNode::isNumber)
+        .map(JsonNode::asInt)
+        .distinct()
+        .toList();
+  }
+
+  /** The port of a workload to which a port of a Service sends; 0 for a name that it lacks. */
+  public static int target(JsonNode port, Workload workload) {
+    JsonNode target = port.has("targetPort") ? port.path("targetPort") : port.path("port");
+    return target.isNumber()
+        ? target.asInt()
+        : workload.containers().stream()
+            .flatMap(container -> Fields.list(container.path("ports")).stream())
+            .filter(one -> one.path("name").equals(target))
+            .mapToInt(one -> one.path("containerPort").asInt())
+            .findFirst()
+            .orElse(0);
+  }
+
+  /** The Services that an Ingress sends to, each with {@code name} and {@code port}. */
+  public static List<JsonNode> ofIngress(Resource ingress) {
+    return ingress.at("/spec").findValues("service");
+  }
+}

@@ -1,0 +1,175 @@
+package dev.tasuki.diagnosis.path;
+
+import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.Container;
+import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.type.DurationText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A snapshot with the path of requests through it, from the subject on. This is what rules read.
+ */
+public final class Situation {
+  private static final Duration RESTARTED = Duration.ofMinutes(10);
+  private static final Duration KILLED = Duration.ofHours(1);
+
+  private final Cluster cluster;
+  private final List<Workload> workloads;
+  private final Services services;
+  private final Subject subject;
+  private final Map<Workload, Calls.Found> calls = new HashMap<>();
+  private final Map<Workload, Integer> depths = new LinkedHashMap<>();
+
+  public Situation(Snapshot snapshot) {
+    cluster = new Cluster(snapshot);
+    workloads = Workload.in(cluster);
+    services = new Services(cluster, workloads);
+    subject = Subject.of(cluster, workloads, services);
+    subject.workloads().forEach(one -> depths.put(one, 0));
+    Deque<Workload> open = new ArrayDeque<>(subject.workloads());
+    while (!open.isEmpty()) {
+      Workload caller = open.remove();
+      calls(caller).stream()
+          .flatMap(call -> backends(call).stream())
+          .filter(next -> depths.putIfAbsent(next, depth(caller) + 1) == null)
+          .forEach(open::add);
+    }
+  }
+
+  public Cluster cluster() {
+    return cluster;
+  }
+
+  public Services services() {
+    return services;
+  }
+
+  public Subject subject() {
+    return subject;
+  }
+
+  public String namespace() {
+    return cluster.snapshot().asked().namespace();
+  }
+
+  public Instant now() {
+    return cluster.snapshot().at();
+  }
+
+  /** Whether a change at this time may be a suspect. */
+  public boolean recent(Instant at) {
+    return within(cluster.snapshot().asked().recent(), at);
+  }
+
+  public boolean within(Duration span, Instant at) {
+    return at.plus(span).isAfter(now());
+  }
+
+  /** How long ago, such as {@code 3m}. */
+  public String age(Instant at) {
+    long seconds = Math.max(0, Duration.between(at, now()).toSeconds());
+    long unit = seconds < 120 ? 1 : seconds < 7200 ? 60 : seconds < 172_800 ? 3600 : 86_400;
+    return DurationText.write(Duration.ofSeconds(seconds / unit * unit));
+  }
+
+  /** All that were read, on the path or not. */
+  public List<Workload> workloads() {
+    return workloads;
+  }
+
+  /** The subject and what it depends on, the nearest first. */
+  public List<Workload> path() {
+    return List.copyOf(depths.keySet());
+  }
+
+  /** The path, and for a wide subject the rest of its namespace. */
+  public List<Workload> examined() {
+    return Stream.concat(
+            path().stream(),
+            Subject.current(workloads).stream()
+                .filter(one -> subject.wide() && one.namespace().equals(namespace())))
+        .distinct()
+        .toList();
+  }
+
+  /** How many calls away from the subject it is; -1 if it is not on the path. */
+  public int depth(Workload workload) {
+    return depths.getOrDefault(workload, -1);
+  }
+
+  /** Whether the diagnosis is of this one workload. */
+  public boolean asksAbout(Workload workload) {
+    return !subject.wide() && depth(workload) == 0;
+  }
+
+  /** The calls into the subject, and those of the workloads that are examined. */
+  public List<Call> calls() {
+    return Stream.concat(
+            examined().stream().flatMap(one -> calls(one).stream()),
+            subject.services().stream().map(Call::fromOutside))
+        .toList();
+  }
+
+  public List<Call> calls(Workload caller) {
+    return found(caller).calls();
+  }
+
+  /** Its errors that name no address. */
+  public List<ErrorLine> otherErrors(Workload workload) {
+    return found(workload).otherErrors();
+  }
+
+  /** All its errors, the oldest first. */
+  public List<ErrorLine> errors(Workload workload) {
+    return Stream.concat(
+            calls(workload).stream().flatMap(call -> call.errors().stream()),
+            otherErrors(workload).stream())
+        .sorted(Comparator.comparing(ErrorLine::at))
+        .toList();
+  }
+
+  public List<Workload> backends(Call call) {
+    return call.service().map(services::backends).orElse(List.of());
+  }
+
+  /** Its pods that are not Ready or keep restarting, the worst first. */
+  public List<Pod> failing(Workload workload) {
+    if (workload.resource().condition("Complete", "True").isPresent()) {
+      return List.of();
+    }
+    boolean asked = asksAbout(workload);
+    boolean once = workload.isJob() || workload.resource().is("Pod");
+    return workload.pods().stream()
+        .filter(
+            pod ->
+                pod.live()
+                    ? !pod.ready() || restarts(pod.worst(), asked)
+                    : once && pod.resource().text("/status/phase").equals("Failed"))
+        .sorted(Pod.bySeverity().reversed())
+        .toList();
+  }
+
+  /**
+   * Between two crashes a pod can be Ready. A single restart counts only for what was asked about.
+   */
+  private boolean restarts(Container container, boolean asked) {
+    return within(asked && container.outOfMemory() ? KILLED : RESTARTED, container.ended())
+        && (asked || container.restarts() > 1 || container.outOfMemory());
+  }
+
+  private Calls.Found found(Workload workload) {
+    return calls.computeIfAbsent(
+        workload, _ -> new Calls(cluster, services, workload, new HashMap<>()).find());
+  }
+}

@@ -1,0 +1,82 @@
+package dev.tasuki.diagnosis.rule;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
+import dev.tasuki.diagnosis.change.Difference;
+import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.path.Setting;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.snapshot.Container;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The latest edit of a ConfigMap or Secret that a workload uses. */
+public record ConfigEdit(Situation situation, Workload workload, Resource source, Change change) {
+  /** The latest first. */
+  public static Stream<ConfigEdit> of(Situation situation, Workload workload) {
+    return Setting.sources(workload).stream()
+        .flatMap(id -> situation.cluster().find(workload.namespace(), id).stream())
+        .flatMap(
+            source ->
+                Writes.dataEdit(situation.cluster(), source)
+                    .map(change -> new ConfigEdit(situation, workload, source, change))
+                    .stream())
+        .sorted(Comparator.comparing(ConfigEdit::at).reversed());
+  }
+
+  public Instant at() {
+    return change.at();
+  }
+
+  /** Whether the pod's containers started before it. */
+  public boolean predates(Pod pod) {
+    return pod.containers().stream()
+        .filter(Container::running)
+        .anyMatch(one -> one.started().isBefore(at()));
+  }
+
+  /** The pods that still have the earlier value in their environment. */
+  public List<Pod> stale() {
+    return Setting.environment(workload).contains(source.id())
+        ? workload.live().stream().filter(this::predates).toList()
+        : List.of();
+  }
+
+  /**
+   * The edit is the cause. Proposes the value that was last applied, if one key differs from that.
+   */
+  public Suspect suspect(Text summary) {
+    List<Difference> drift =
+        Writes.drift(source).stream().filter(one -> one.path().startsWith("data.")).toList();
+    Suspect suspect =
+        new Suspect(CauseKind.CONFIG_CHANGED, source, summary)
+            .in(workload)
+            .because(Phrases.changed(situation, change))
+            .advise(Text.of("diagnosis.config-changed-advice", source));
+    return drift.size() == 1
+        ? suspect.fix(
+            Proposal.restore(
+                    source,
+                    "/data" + Fields.step(drift.getFirst().path().substring("data.".length())),
+                    MissingNode.getInstance())
+                .thenRestart(workload))
+        : suspect;
+  }
+
+  /** The pods that have not seen the edit are the cause. */
+  public Suspect staleSuspect() {
+    return new Suspect(
+            CauseKind.CONFIG_STALE, source, Text.of("diagnosis.config-stale", source, workload))
+        .in(workload)
+        .because(Phrases.changed(situation, change))
+        .fix(Proposal.restart(workload, stale()));
+  }
+}

@@ -1,0 +1,196 @@
+package dev.tasuki.diagnosis.rule;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.path.ErrorKind;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.Container;
+import dev.tasuki.diagnosis.snapshot.Event;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.LogLine;
+import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The worst pod of a workload that fails, and its worst container. */
+public record Failure(Situation situation, Workload workload, Pod pod, Container container) {
+  /** Every field of a template. */
+  public static final String ANY_FIELD = "";
+
+  public static Optional<Failure> of(Situation situation, Workload workload) {
+    return situation.failing(workload).stream()
+        .findFirst()
+        .map(pod -> new Failure(situation, workload, pod, pod.worst()));
+  }
+
+  public Cluster cluster() {
+    return situation.cluster();
+  }
+
+  /** Such as "container api of Deployment/api". */
+  public Text where() {
+    return container.init() && !container.sidecar()
+        ? Text.of("diagnosis.init-container", container.name(), workload)
+        : Text.of("diagnosis.container", container.name(), workload);
+  }
+
+  /** The messages of the pod's events with this reason, the latest first. */
+  public Stream<String> events(String reason) {
+    return cluster()
+        .events(pod.resource())
+        .filter(event -> event.is(reason) && event.concerns(container))
+        .map(Event::message);
+  }
+
+  /** The last error that the container logged, or else its last line. */
+  public Optional<String> lastWords() {
+    List<LogLine> earlier = cluster().log(pod, container, true);
+    List<LogLine> present = cluster().log(pod, container, false);
+    boolean diedBefore = container.running() && container.end().isPresent();
+    List<String> lines =
+        (present.isEmpty() || (diedBefore && !earlier.isEmpty()) ? earlier : present)
+            .reversed().stream().map(LogLine::text).toList();
+    return lines.stream()
+        .limit(20)
+        .filter(line -> ErrorKind.of(line).isPresent())
+        .findFirst()
+        .or(() -> lines.stream().findFirst());
+  }
+
+  /** Never says that there is no log if it could not be read. */
+  public Text log() {
+    boolean read = cluster().snapshot().logs().containsKey(pod.log(container, false).key());
+    return lastWords()
+        .map(line -> Text.of("diagnosis.last-words", Phrases.quoted(line)))
+        .orElseGet(() -> read ? Text.of("diagnosis.log-empty") : Text.of("diagnosis.log-unread"));
+  }
+
+  /** What the kubelet says of its last end. */
+  public String endMessage() {
+    return container.end().map(end -> end.path("message").asText()).orElse("");
+  }
+
+  public long exitCode() {
+    return container.end().map(end -> end.path("exitCode").asLong()).orElse(0L);
+  }
+
+  /** A suspect that lies in the workload itself. */
+  public Suspect suspect(CauseKind kind, Text summary) {
+    return suspect(new Suspect(kind, workload.resource(), summary));
+  }
+
+  /** Says where the suspect shows, and which of node, memory and probe it is not. */
+  public Suspect suspect(Suspect suspect) {
+    cluster()
+        .find("Node", "", pod.node())
+        .flatMap(node -> node.condition("Ready", "True"))
+        .ifPresent(
+            ready ->
+                suspect.ruledOut(
+                    Text.of(
+                        "diagnosis.not-node",
+                        pod.node(),
+                        situation.age(Fields.time(ready.path("lastTransitionTime"))))));
+    if (container.end().isPresent() && !container.outOfMemory()) {
+      suspect.ruledOut(Text.of("diagnosis.not-memory", situation.age(container.ended())));
+    }
+    if (container.end().isPresent()
+        && cluster().hasAll("Event", workload.namespace())
+        && !killedByProbe()) {
+      suspect.ruledOut(Text.of("diagnosis.not-probe"));
+    }
+    return suspect.in(workload).at(pod.name(), pod.node().isEmpty() ? "" : container.name());
+  }
+
+  /** A probe has killed the run that ended last. */
+  public boolean killedByProbe() {
+    Instant began =
+        container.end().map(end -> Fields.time(end.path("startedAt"))).orElse(Instant.MAX);
+    boolean signalled =
+        container.end().isPresent() && Set.of(0L, 2L, 137L, 143L).contains(exitCode());
+    // The kubelet stops reporting an event that it has sent too often.
+    return cluster()
+        .events(pod.resource())
+        .anyMatch(
+            event ->
+                event.is("Killing")
+                    && event.concerns(container)
+                    && event.message().contains(" probe")
+                    && (signalled || !event.at().isBefore(began)));
+  }
+
+  /** Blames the release if it is to blame, and otherwise says why it is not. */
+  public Suspect orRelease(Suspect suspect, String fields) {
+    Optional<Release> blamed = release(fields);
+    if (blamed.isPresent()) {
+      return suspect.blame(situation, workload, blamed.get(), fields);
+    }
+    if (workload.isJob()
+        || !cluster()
+            .hasAll(
+                workload.resource().is("Deployment") ? "ReplicaSet" : "ControllerRevision",
+                workload.namespace())) {
+      return suspect;
+    }
+    return suspect.ruledOut(
+        Release.of(cluster(), workload)
+            .map(
+                release ->
+                    Text.of(
+                        "diagnosis.not-release", release.revision(), situation.age(release.at())))
+            .orElseGet(() -> Text.of("diagnosis.no-release")));
+  }
+
+  /**
+   * The release, if it changed one of these fields, only its pods fail, and it has not proved
+   * itself.
+   */
+  public Optional<Release> release(String fields) {
+    List<Pod> failing = situation.failing(workload);
+    return Release.of(cluster(), workload)
+        .filter(release -> !release.touching(fields).isEmpty() && release.pods().contains(pod))
+        .filter(
+            release ->
+                release.previousServes()
+                    || (situation.recent(release.at())
+                        && release.previous().pods().stream().noneMatch(failing::contains)))
+        .filter(release -> !fields.equals(ANY_FIELD) || !proved(release, failing));
+  }
+
+  /**
+   * A pod of it has run for much longer than this one did, or it had rolled out before this one was
+   * made.
+   */
+  private boolean proved(Release release, List<Pod> failing) {
+    Duration lasted =
+        container
+            .end()
+            .map(end -> Duration.between(Fields.time(end.path("startedAt")), container.ended()))
+            .orElse(Duration.ZERO);
+    Duration enough = lasted.multipliedBy(2).plusSeconds(10);
+    return release.pods().stream()
+            .anyMatch(
+                one ->
+                    one.live()
+                        && !failing.contains(one)
+                        && !situation.within(enough, one.readySince()))
+        || workload
+            .resource()
+            .condition("Progressing", "True")
+            .filter(done -> done.path("reason").asText().equals("NewReplicaSetAvailable"))
+            .map(done -> Fields.time(done.path("lastUpdateTime")))
+            .filter(
+                done ->
+                    done.isAfter(release.at())
+                        && failing.stream()
+                            .allMatch(one -> one.resource().created().isAfter(done.plus(enough))))
+            .isPresent();
+  }
+}

@@ -1,0 +1,9 @@
+package dev.tasuki.diagnosis.rule;
+
+import dev.tasuki.diagnosis.path.Situation;
+import java.util.stream.Stream;
+
+/** Finds causes that belong to no single workload or call. */
+public interface Rule {
+  Stream<Suspect> check(Situation situation);
+}

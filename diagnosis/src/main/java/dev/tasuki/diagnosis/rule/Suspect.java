@@ -1,0 +1,127 @@
+package dev.tasuki.diagnosis.rule;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.change.Difference;
+import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A cause as a rule builds it, before it is ranked. */
+public final class Suspect {
+  private final CauseKind kind;
+  private final String namespace;
+  private final String object;
+  private final Text summary;
+  private final List<Text> evidence = new ArrayList<>();
+  private final List<Text> ruledOut = new ArrayList<>();
+  private Optional<Workload> workload = Optional.empty();
+  private String pod = "";
+  private String container = "";
+  private Proposal proposal = Proposal.manual(Text.EMPTY);
+
+  public Suspect(CauseKind kind, String namespace, String object, Text summary) {
+    this.kind = kind;
+    this.namespace = namespace;
+    this.object = object;
+    this.summary = summary;
+  }
+
+  public Suspect(CauseKind kind, Resource object, Text summary) {
+    this(kind, object.namespace(), object.id(), summary);
+  }
+
+  /** The workload in which it shows. */
+  public Suspect in(Workload affected) {
+    workload = Optional.of(affected);
+    return this;
+  }
+
+  public Suspect at(String failingPod, String failingContainer) {
+    pod = failingPod;
+    container = failingContainer;
+    return this;
+  }
+
+  /** Adds evidence, unless the text is empty. */
+  public Suspect because(Text text) {
+    if (!text.isEmpty()) {
+      evidence.add(text);
+    }
+    return this;
+  }
+
+  public Suspect ruledOut(Text rival) {
+    ruledOut.add(rival);
+    return this;
+  }
+
+  public Suspect fix(Proposal fix) {
+    proposal = fix;
+    return this;
+  }
+
+  /** The fix is to follow these instructions. */
+  public Suspect advise(Text instructions) {
+    return fix(Proposal.manual(instructions));
+  }
+
+  /** Names the release's part in it, and proposes to roll that back. */
+  public Suspect blame(Situation situation, Workload released, Release release, String fields) {
+    List<Text> differences =
+        ShortList.ofTexts(release.touching(fields).stream().map(Difference::text).toList(), 4);
+    return because(
+            Text.of(
+                "diagnosis.release-changed",
+                release.revision(),
+                released,
+                situation.age(release.at()),
+                Text.join("; ", differences)))
+        .fix(Proposal.rollBack(released, release));
+  }
+
+  public CauseKind kind() {
+    return kind;
+  }
+
+  public String namespace() {
+    return namespace;
+  }
+
+  public String object() {
+    return object;
+  }
+
+  public Text summary() {
+    return summary;
+  }
+
+  public List<Text> evidence() {
+    return List.copyOf(evidence);
+  }
+
+  public List<Text> rivals() {
+    return List.copyOf(ruledOut);
+  }
+
+  public Optional<Workload> workload() {
+    return workload;
+  }
+
+  public String pod() {
+    return pod;
+  }
+
+  public String container() {
+    return container;
+  }
+
+  public Proposal proposal() {
+    return proposal;
+  }
+}

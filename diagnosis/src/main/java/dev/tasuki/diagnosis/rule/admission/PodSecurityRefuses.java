@@ -1,0 +1,69 @@
+package dev.tasuki.diagnosis.rule.admission;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.path.Refusal;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkloadRule;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+
+/** The namespace enforces a Pod Security Standard that the pods do not meet. */
+public final class PodSecurityRefuses implements WorkloadRule {
+  private static final String LABEL = "pod-security.kubernetes.io/enforce";
+
+  @Override
+  public Optional<Suspect> check(Situation situation, Workload workload) {
+    Optional<Resource> namespace = situation.cluster().find("Namespace", "", workload.namespace());
+    return Refusal.of(situation, workload)
+        .map(Refusal::message)
+        .filter(message -> message.contains("violates PodSecurity"))
+        .map(
+            message -> {
+              Suspect suspect =
+                  new Suspect(
+                          CauseKind.POD_SECURITY,
+                          "",
+                          "Namespace/" + workload.namespace(),
+                          Text.of(
+                              "diagnosis.pod-security",
+                              workload.namespace(),
+                              workload,
+                              Phrases.quoted(ShortText.of(message, 200))))
+                      .in(workload)
+                      .advise(Text.of("diagnosis.pod-security-advice", LABEL));
+              namespace.ifPresent(
+                  one ->
+                      Writes.edit(one, LABEL)
+                          .filter(edit -> situation.recent(edit.at()))
+                          .ifPresent(
+                              edit ->
+                                  suspect
+                                      .because(Phrases.changed(situation, edit))
+                                      .fix(
+                                          Proposal.restore(
+                                                  one,
+                                                  "/metadata/labels" + Fields.step(LABEL),
+                                                  message.contains("\"restricted")
+                                                      ? TextNode.valueOf("baseline")
+                                                      : MissingNode.getInstance())
+                                              .thenRestart(workload))));
+              String fields = "ecurityContext|host[NPI]";
+              Release.of(situation.cluster(), workload)
+                  .filter(
+                      release -> release.previousServes() && !release.touching(fields).isEmpty())
+                  .ifPresent(release -> suspect.blame(situation, workload, release, fields));
+              return suspect;
+            });
+  }
+}

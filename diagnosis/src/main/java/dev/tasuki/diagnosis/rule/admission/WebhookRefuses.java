@@ -1,0 +1,60 @@
+package dev.tasuki.diagnosis.rule.admission;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.path.Refusal;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkloadRule;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** An admission webhook denies the pods, or cannot be called. */
+public final class WebhookRefuses implements WorkloadRule {
+  private static final Pattern WEBHOOK = Pattern.compile("webhook \"([^\"]+)\"");
+
+  @Override
+  public Optional<Suspect> check(Situation situation, Workload workload) {
+    return Refusal.of(situation, workload)
+        .flatMap(
+            refusal ->
+                Fields.group(WEBHOOK, refusal.message())
+                    .map(name -> suspect(situation, workload, name, refusal.message())));
+  }
+
+  private static Suspect suspect(
+      Situation situation, Workload workload, String name, String message) {
+    Text summary = Text.of("diagnosis.webhook", name, workload, Phrases.quoted(message));
+    Text advice = Text.of("diagnosis.webhook-advice");
+    for (Resource owner :
+        Stream.of("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration")
+            .flatMap(situation.cluster()::all)
+            .toList()) {
+      int index =
+          owner.list("/webhooks").stream()
+              .map(one -> one.path("name").asText())
+              .toList()
+              .indexOf(name);
+      if (index >= 0) {
+        Suspect suspect =
+            new Suspect(CauseKind.WEBHOOK, owner, summary)
+                .in(workload)
+                .because(Phrases.written(situation, owner))
+                .advise(advice);
+        String policy = "/webhooks/" + index + "/failurePolicy";
+        return message.contains("failed calling") && owner.text(policy).equals("Fail")
+            ? suspect.fix(
+                Proposal.restore(owner, policy, TextNode.valueOf("Ignore")).thenRestart(workload))
+            : suspect;
+      }
+    }
+    return new Suspect(CauseKind.WEBHOOK, workload.resource(), summary).in(workload).advise(advice);
+  }
+}

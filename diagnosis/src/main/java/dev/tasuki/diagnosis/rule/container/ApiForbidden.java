@@ -1,0 +1,93 @@
+package dev.tasuki.diagnosis.rule.container;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.path.ErrorKind;
+import dev.tasuki.diagnosis.path.ErrorLine;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkloadRule;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+
+/** The Kubernetes API denies the service account of the pods what they ask for. */
+public final class ApiForbidden implements WorkloadRule {
+  @Override
+  public Optional<Suspect> check(Situation situation, Workload workload) {
+    boolean asksApi =
+        workload
+            .containers()
+            .toString()
+            .matches(
+                "(?s).*(KUBERNETES_SERVICE_HOST|kubernetes\\.default|kubectl |serviceaccount/token).*");
+    return situation.errors(workload).reversed().stream()
+        .filter(error -> error.kind() == ErrorKind.FORBIDDEN)
+        .filter(
+            error ->
+                error.text().contains("system:serviceaccount:")
+                    || (asksApi && situation.otherErrors(workload).contains(error)))
+        .findFirst()
+        .map(error -> suspect(situation, workload, error));
+  }
+
+  private static Suspect suspect(Situation situation, Workload workload, ErrorLine error) {
+    String account = workload.template().at("/spec/serviceAccountName").asText("default");
+    List<Resource> bindings =
+        situation
+            .cluster()
+            .all("RoleBinding", workload.namespace())
+            .filter(
+                binding ->
+                    binding.list("/subjects").stream()
+                        .anyMatch(
+                            one ->
+                                one.path("kind").asText().equals("ServiceAccount")
+                                    && one.path("name").asText().equals(account)))
+            .toList();
+    List<String> roles =
+        bindings.stream()
+            .map(binding -> binding.text("/roleRef/kind") + "/" + binding.text("/roleRef/name"))
+            .toList();
+    Optional<Resource> edited =
+        roles.stream()
+            .flatMap(id -> situation.cluster().find(workload.namespace(), id).stream())
+            .filter(role -> !Phrases.edited(situation, role, "rules").isEmpty())
+            .findFirst();
+    Suspect suspect =
+        new Suspect(
+                CauseKind.API_FORBIDDEN,
+                workload.namespace(),
+                edited.map(Resource::id).orElse("ServiceAccount/" + account),
+                Text.of(
+                    "diagnosis.api-forbidden",
+                    account,
+                    error.container(),
+                    workload,
+                    Phrases.quoted(error.text())))
+            .in(workload)
+            .at(error.pod().name(), error.container())
+            .advise(Text.of("diagnosis.api-forbidden-advice"));
+    if (edited.isPresent()) {
+      Resource role = edited.get();
+      Writes.earlier(role, "/rules")
+          .ifPresent(
+              rules -> suspect.fix(Proposal.restore(role, "/rules", rules).thenRestart(workload)));
+      return suspect.because(Phrases.edited(situation, role, "rules"));
+    }
+    if (situation.cluster().hasAll("RoleBinding", workload.namespace())) {
+      suspect.because(
+          roles.isEmpty()
+              ? Text.of("diagnosis.no-binding")
+              : Text.of("diagnosis.bound-to", Phrases.some(roles)));
+    }
+    return Failure.of(situation, workload)
+        .map(failure -> failure.orRelease(suspect, "serviceAccount|initContainers"))
+        .orElse(suspect);
+  }
+}

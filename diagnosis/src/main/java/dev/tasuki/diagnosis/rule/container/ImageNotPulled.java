@@ -1,0 +1,77 @@
+package dev.tasuki.diagnosis.rule.container;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.PodRule;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.values.message.Text;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** The image is missing or for another platform, or the registry refuses or cannot be reached. */
+public final class ImageNotPulled implements PodRule {
+  private static final Set<String> WAITS =
+      Set.of(
+          "ImagePullBackOff",
+          "ErrImagePull",
+          "InvalidImageName",
+          "ErrImageNeverPull",
+          "RegistryUnavailable");
+
+  @Override
+  public Optional<Suspect> check(Failure failure) {
+    if (!WAITS.contains(failure.container().waiting())) {
+      return Optional.empty();
+    }
+    String image = failure.container().spec().path("image").asText();
+    String said =
+        failure
+            .events("Failed")
+            .filter(message -> message.startsWith("Failed to pull"))
+            .findFirst()
+            .orElse(failure.container().waitingMessage());
+    // Without the image, whose name or digest may look like a status.
+    String why = said.replace(image, "").replaceAll("https?://\\S+", "").toLowerCase(Locale.ROOT);
+    Text summary =
+        Text.of(
+            "diagnosis.image",
+            image,
+            failure.where(),
+            failure.container().waiting(),
+            Phrases.quoted(said.replaceFirst("^.*failed to resolve reference \"[^\"]*\": ", "")));
+    return Optional.of(failure.orRelease(suspect(failure, why, summary), "image"));
+  }
+
+  private static Suspect suspect(Failure failure, String why, Text summary) {
+    if (why.matches("(?s).*(\\b429\\b|too ?many ?requests|rate limit|qps exceeded).*")) {
+      return failure
+          .suspect(CauseKind.IMAGE_THROTTLED, summary)
+          .advise(Text.of("diagnosis.image-throttled"))
+          .because(Text.of("diagnosis.image-throttled-why"));
+    }
+    if (why.matches(
+        "(?s).*(\\b40[13]\\b|unauthorized|forbidden|denied|authoriz|no basic auth).*")) {
+      return failure
+          .suspect(CauseKind.IMAGE_DENIED, summary)
+          .advise(Text.of("diagnosis.image-denied"))
+          .because(Text.of("diagnosis.image-denied-why"));
+    }
+    if (why.matches("(?s).*no match(ing manifest)? for.*")) {
+      return failure
+          .suspect(CauseKind.IMAGE_PLATFORM, summary)
+          .advise(Text.of("diagnosis.platform-advice"));
+    }
+    if (why.matches(
+        "(?s).*(refused|timeout|timed out|no such host|unreachable|deadline|x509|\\b50[0-4]\\b|reset by).*")) {
+      return failure
+          .suspect(CauseKind.IMAGE_UNREACHABLE, summary)
+          .advise(Text.of("diagnosis.image-unreachable"))
+          .because(Text.of("diagnosis.image-unreachable-why"));
+    }
+    return failure
+        .suspect(CauseKind.IMAGE_MISSING, summary)
+        .advise(Text.of("diagnosis.image-missing"));
+  }
+}

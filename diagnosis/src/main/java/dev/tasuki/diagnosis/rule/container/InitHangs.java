@@ -1,0 +1,57 @@
+package dev.tasuki.diagnosis.rule.container;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.PodRule;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Container;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** An init container does not end. */
+public final class InitHangs implements PodRule {
+  private static final Duration USUAL = Duration.ofSeconds(30);
+
+  /** For one that the release has brought or changed, and that has never been seen to end. */
+  private static final Duration NEW = Duration.ofSeconds(5);
+
+  @Override
+  public Optional<Suspect> check(Failure failure) {
+    Container container = failure.container();
+    if (!container.init()
+        || container.sidecar()
+        || !container.running()
+        || container.end().isPresent()) {
+      return Optional.empty();
+    }
+    if (failure
+        .situation()
+        .within(failure.release("initContainers").isPresent() ? NEW : USUAL, container.started())) {
+      return Optional.empty();
+    }
+    String command =
+        String.join(
+            " ",
+            Stream.of("command", "args")
+                .flatMap(field -> Fields.texts(container.spec().path(field)).stream())
+                .toList());
+    Suspect suspect =
+        failure
+            .suspect(
+                CauseKind.INIT_HANGS,
+                Text.of(
+                    "diagnosis.init-hangs",
+                    failure.where(),
+                    failure.situation().age(container.started())))
+            .because(
+                failure.lastWords().isPresent() || command.isEmpty()
+                    ? failure.log()
+                    : Text.of("diagnosis.runs", Phrases.quoted(command)))
+            .advise(Text.of("diagnosis.init-hangs-advice"));
+    return Optional.of(failure.orRelease(suspect, "initContainers"));
+  }
+}

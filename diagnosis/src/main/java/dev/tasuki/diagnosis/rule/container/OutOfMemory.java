@@ -1,0 +1,124 @@
+package dev.tasuki.diagnosis.rule.container;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.PodRule;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Container;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The container is killed at its memory limit, which admission may have put in. */
+public final class OutOfMemory implements PodRule {
+  private static final String LIMIT = "/resources/limits/memory";
+
+  @Override
+  public Optional<Suspect> check(Failure failure) {
+    Container container = failure.container();
+    if (!container.outOfMemory() && !failure.endMessage().contains("memory limit too low")) {
+      return Optional.empty();
+    }
+    String limit = container.spec().at(LIMIT).asText();
+    String age = failure.situation().age(container.ended());
+    if (limit.isEmpty()) {
+      return Optional.of(
+          failure
+              .suspect(
+                  CauseKind.MEMORY_LIMIT,
+                  Text.of("diagnosis.memory-node", failure.where(), age, failure.pod().node()))
+              .advise(Text.of("diagnosis.memory-node-advice")));
+    }
+    Text killed =
+        Text.of(
+            "diagnosis.memory",
+            failure.where(),
+            limit,
+            failure.exitCode(),
+            age,
+            container.restarts());
+    Suspect suspect =
+        injected(failure, limit, killed)
+            .orElseGet(
+                () ->
+                    failure
+                        .suspect(CauseKind.MEMORY_LIMIT, killed)
+                        .fix(Proposal.raiseMemory(failure.workload(), container.name(), limit)));
+    if (failure.workload().isJob() || failure.workload().resource().is("Pod")) {
+      return Optional.of(suspect.advise(Text.of("diagnosis.memory-source")));
+    }
+    if (failure.release("limits.memory").isPresent()) {
+      return Optional.of(failure.orRelease(suspect, "resources"));
+    }
+    return Optional.of(
+        failure
+            .release(Failure.ANY_FIELD)
+            .map(
+                release ->
+                    suspect.because(
+                        Text.of(
+                            "diagnosis.memory-release",
+                            release.revision(),
+                            failure.situation().age(release.at()))))
+            .orElseGet(() -> failure.orRelease(suspect, Failure.ANY_FIELD)));
+  }
+
+  /** The pod has a lower limit than its template. */
+  private static Optional<Suspect> injected(Failure failure, String limit, Text killed) {
+    Workload workload = failure.workload();
+    Resource pod = failure.pod().resource();
+    boolean ofPresent =
+        Release.of(failure.cluster(), workload)
+            .map(release -> release.pods().contains(failure.pod()))
+            .orElse(true);
+    Optional<String> asked =
+        workload.containers().stream()
+            .filter(one -> one.path("name").asText().equals(failure.container().name()))
+            .map(one -> one.at(LIMIT).asText())
+            .findFirst();
+    if (!ofPresent
+        || asked
+            .filter(one -> one.isEmpty() || Fields.quantity(one) > Fields.quantity(limit))
+            .isEmpty()) {
+      return Optional.empty();
+    }
+    boolean ranged = pod.annotation("kubernetes.io/limit-ranger").contains("limit");
+    List<Resource> setters =
+        (ranged
+                ? failure.cluster().all("LimitRange", pod.namespace())
+                : failure
+                    .cluster()
+                    .all("MutatingWebhookConfiguration")
+                    .filter(
+                        one ->
+                            one.at("/webhooks")
+                                .findValues("resources")
+                                .toString()
+                                .contains("\"pods\"")))
+            .sorted(Comparator.comparing(Writes::written).reversed())
+            .toList();
+    Resource object = setters.isEmpty() ? workload.resource() : setters.getFirst();
+    Suspect suspect =
+        failure
+            .suspect(new Suspect(CauseKind.MEMORY_INJECTED, object, killed))
+            .because(
+                Text.of(
+                    "diagnosis.memory-injected",
+                    setters.isEmpty()
+                        ? Text.literal(ranged ? "LimitRange" : "MutatingWebhookConfiguration")
+                        : Phrases.some(setters)))
+            .because(setters.isEmpty() ? Text.EMPTY : Phrases.written(failure.situation(), object));
+    return Optional.of(
+        ranged
+            ? suspect.fix(Proposal.raiseMemory(workload, failure.container().name(), limit))
+            : suspect.advise(Text.of("diagnosis.memory-webhook-advice")));
+  }
+}

@@ -1,0 +1,108 @@
+package dev.tasuki.diagnosis.rule.network;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.path.Call;
+import dev.tasuki.diagnosis.path.Setting;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says where a caller has a wrong address from, and how to put it right. */
+final class Addresses {
+  private Addresses() {}
+
+  /** The caller's recent release, if that changed where the address comes from. */
+  static Optional<Release> release(Situation situation, Workload caller, Call call) {
+    return Release.of(situation.cluster(), caller)
+        .filter(
+            release ->
+                (situation.recent(release.at()) || release.previousServes())
+                    && !release.touching(fields(call)).isEmpty());
+  }
+
+  private static String fields(Call call) {
+    List<Setting> settings =
+        Stream.concat(call.setting().stream(), call.portSetting().stream()).toList();
+    return settings.isEmpty()
+        ? "\\.(env|command|args)"
+        : settings.stream()
+            .map(
+                one ->
+                    one.isCommand()
+                        ? "\\.(command|args)"
+                        : "\\.env\\.("
+                            + Pattern.quote(one.name())
+                            + "|"
+                            + Pattern.quote(one.portName())
+                            + ")|\\.envFrom")
+            .collect(Collectors.joining("|"));
+  }
+
+  /**
+   * The address is wrong.
+   *
+   * @param wrong the setting that has the wrong part
+   * @param corrected makes a suggestion of its value
+   */
+  static Suspect suspect(
+      Situation situation,
+      Workload caller,
+      Call call,
+      Text summary,
+      Optional<Setting> wrong,
+      UnaryOperator<String> corrected) {
+    Optional<Resource> source =
+        wrong.flatMap(setting -> situation.cluster().find(caller.namespace(), setting.source()));
+    Optional<Release> release = release(situation, caller, call);
+    Suspect suspect =
+        new Suspect(
+                CauseKind.WRONG_ADDRESS,
+                source.filter(_ -> release.isEmpty()).orElse(caller.resource()),
+                summary)
+            .in(caller)
+            .because(wrong.map(setting -> origin(caller, setting)).orElse(Text.EMPTY))
+            .advise(Text.of("diagnosis.address-advice", caller));
+    if (release.isPresent()) {
+      return suspect.blame(situation, caller, release.get(), fields(call));
+    }
+    source.ifPresent(
+        map -> {
+          String pointer = "/data" + Fields.step(wrong.orElseThrow().key());
+          String value = corrected.apply(map.text(pointer));
+          Writes.dataEdit(situation.cluster(), map)
+              .filter(edit -> situation.recent(edit.at()))
+              .ifPresent(edit -> suspect.because(Phrases.changed(situation, edit)));
+          if (!value.equals(map.text(pointer)) || Writes.earlier(map, pointer).isPresent()) {
+            suspect.fix(
+                Proposal.restore(map, pointer, TextNode.valueOf(value)).thenRestart(caller));
+          }
+        });
+    return suspect;
+  }
+
+  private static Text origin(Workload caller, Setting setting) {
+    long times =
+        caller.containers().stream()
+            .filter(one -> one.path("name").asText().equals(setting.container()))
+            .flatMap(one -> Fields.list(one.path("env")).stream())
+            .filter(one -> one.path("name").asText().equals(setting.name()))
+            .count();
+    return times > 1
+        ? Text.of("diagnosis.shadowed", setting.name())
+        : Text.of("diagnosis.origin", setting.text());
+  }
+}

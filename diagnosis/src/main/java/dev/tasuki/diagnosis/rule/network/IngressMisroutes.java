@@ -1,0 +1,105 @@
+package dev.tasuki.diagnosis.rule.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Rule;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * An Ingress sends to a Service or port that does not exist, or no longer where it was applied to.
+ */
+public final class IngressMisroutes implements Rule {
+  @Override
+  public Stream<Suspect> check(Situation situation) {
+    return situation
+        .cluster()
+        .all("Ingress", situation.namespace())
+        .filter(_ -> situation.subject().wide())
+        .flatMap(
+            ingress ->
+                backends(ingress)
+                    .flatMap(pointer -> check(situation, ingress, pointer).stream())
+                    .limit(1));
+  }
+
+  private static Stream<String> backends(Resource ingress) {
+    return Stream.concat(
+            Stream.of("/spec/defaultBackend/service"),
+            IntStream.range(0, ingress.list("/spec/rules").size())
+                .mapToObj(rule -> "/spec/rules/" + rule + "/http/paths")
+                .flatMap(
+                    paths ->
+                        IntStream.range(0, ingress.list(paths).size())
+                            .mapToObj(path -> paths + "/" + path + "/backend/service")))
+        .filter(pointer -> ingress.at(pointer).isObject());
+  }
+
+  private static Optional<Suspect> check(Situation situation, Resource ingress, String pointer) {
+    String name = ingress.text(pointer + "/name");
+    JsonNode port = ingress.at(pointer + "/port");
+    String wanted = port.path("name").asText(port.path("number").asText());
+    Optional<Resource> service = situation.cluster().find("Service", ingress.namespace(), name);
+    boolean noPort =
+        service
+            .map(one -> one.list("/spec/ports"))
+            .filter(
+                ports ->
+                    !ports.isEmpty()
+                        && ports.stream()
+                            .noneMatch(
+                                one ->
+                                    one.path("port").asText().equals(wanted)
+                                        || one.path("name").asText().equals(wanted)))
+            .isPresent();
+    Optional<JsonNode> earlier =
+        Writes.earlier(ingress, pointer)
+            .filter(_ -> !Phrases.edited(situation, ingress, "spec").isEmpty());
+    // The AWS Load Balancer Controller takes such a backend from an annotation.
+    if (wanted.equals("use-annotation")
+        || !(noPort
+            || earlier.isPresent()
+            || situation.cluster().lacks("Service", ingress.namespace(), name))) {
+      return Optional.empty();
+    }
+    String path = ingress.at(pointer.replace("/backend/service", "/path")).asText("/");
+    Suspect suspect =
+        new Suspect(
+                CauseKind.INGRESS,
+                ingress,
+                service.isPresent() && !noPort
+                    ? Text.of(
+                        "diagnosis.ingress-moved",
+                        ingress,
+                        path,
+                        name,
+                        earlier.orElseThrow().path("name").asText())
+                    : Text.of("diagnosis.ingress-broken", ingress, path, wanted, name))
+            .because(Phrases.edited(situation, ingress, "spec"))
+            .advise(Text.of("diagnosis.ingress-advice"));
+    if (earlier.isPresent()) {
+      return Optional.of(suspect.fix(Proposal.restore(ingress, pointer, earlier.get())));
+    }
+    return Optional.of(
+        service
+            .map(
+                one ->
+                    suspect.fix(
+                        Proposal.restore(
+                            ingress,
+                            pointer + "/port",
+                            Json.mapper()
+                                .createObjectNode()
+                                .put("number", one.number("/spec/ports/0/port")))))
+            .orElse(suspect));
+  }
+}

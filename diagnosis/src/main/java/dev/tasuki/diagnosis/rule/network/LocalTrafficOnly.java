@@ -1,0 +1,48 @@
+package dev.tasuki.diagnosis.rule.network;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.path.Call;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** A Service sends only to pods on the caller's node, and there is none. */
+public final class LocalTrafficOnly implements ServiceRule {
+  private static final String FIELD = "/spec/internalTrafficPolicy";
+
+  @Override
+  public Optional<Suspect> check(Situation situation, Call call, Resource service) {
+    Set<String> served =
+        situation.backends(call).stream()
+            .flatMap(one -> one.ready().stream())
+            .map(Pod::node)
+            .collect(Collectors.toSet());
+    return call.caller()
+        .filter(_ -> service.text(FIELD).equals("Local") && !served.isEmpty())
+        .flatMap(
+            caller ->
+                caller.live().stream()
+                    .map(Pod::node)
+                    .filter(node -> !node.isEmpty() && !served.contains(node))
+                    .findFirst()
+                    .map(
+                        node ->
+                            new Suspect(
+                                    CauseKind.SERVICE_TRAFFIC_POLICY,
+                                    service,
+                                    Text.of("diagnosis.local-traffic", service, node, caller))
+                                .because(
+                                    Phrases.edited(situation, service, "internalTrafficPolicy"))
+                                .fix(
+                                    Proposal.restore(
+                                        service, FIELD, TextNode.valueOf("Cluster")))));
+  }
+}

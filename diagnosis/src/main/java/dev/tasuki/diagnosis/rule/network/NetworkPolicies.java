@@ -1,0 +1,86 @@
+package dev.tasuki.diagnosis.rule.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Selectors;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Works out which NetworkPolicies stop a connection. A rule with an ipBlock is taken to allow it.
+ */
+record NetworkPolicies(Cluster cluster) {
+  /** Pods with these labels in this namespace. */
+  record Peer(String namespace, Map<String, String> labels) {
+    static Peer of(Workload workload) {
+      return new Peer(workload.namespace(), workload.podLabels());
+    }
+  }
+
+  /**
+   * The policies that isolate the pods in one direction, unless one of them allows the connection.
+   *
+   * @param direction {@code Ingress} or {@code Egress}
+   * @param other absent for anybody at all
+   * @param port says whether an entry of a rule's ports fits
+   */
+  List<Resource> blocking(
+      String direction, Peer own, Optional<Peer> other, Predicate<JsonNode> port) {
+    List<Resource> isolating =
+        cluster
+            .all("NetworkPolicy", own.namespace())
+            .filter(
+                policy ->
+                    Fields.texts(policy.at("/spec/policyTypes")).contains(direction)
+                        && Selectors.fits(policy.at("/spec/podSelector"), own.labels()))
+            .sorted(Comparator.comparing(Writes::written).reversed())
+            .toList();
+    boolean allowed =
+        isolating.stream()
+            .flatMap(policy -> policy.list("/spec/" + direction.toLowerCase(Locale.ROOT)).stream())
+            .anyMatch(
+                rule ->
+                    any(rule.path("ports"), port)
+                        && any(
+                            rule.path(direction.equals("Ingress") ? "from" : "to"),
+                            peer ->
+                                other.map(one -> fits(peer, own.namespace(), one)).orElse(true)));
+    return allowed || !cluster.hasAll("NetworkPolicy", own.namespace()) ? List.of() : isolating;
+  }
+
+  /** Whether an entry of a rule's ports means this port, by its number or one of its names. */
+  static boolean means(JsonNode entry, int number, List<String> names, String protocol) {
+    JsonNode port = entry.path("port");
+    return entry.path("protocol").asText("TCP").equals(protocol)
+        && (port.isMissingNode()
+            || (port.isTextual()
+                ? names.contains(port.asText())
+                : number >= port.asInt() && number <= entry.path("endPort").asInt(port.asInt())));
+  }
+
+  private static boolean any(JsonNode entries, Predicate<JsonNode> fits) {
+    return entries.isEmpty() || Fields.list(entries).stream().anyMatch(fits);
+  }
+
+  private boolean fits(JsonNode peer, String home, Peer other) {
+    Map<String, String> labels =
+        cluster
+            .find("Namespace", "", other.namespace())
+            .map(Resource::labels)
+            .orElse(Map.of("kubernetes.io/metadata.name", other.namespace()));
+    boolean namespace =
+        peer.has("namespaceSelector")
+            ? Selectors.fits(peer.path("namespaceSelector"), labels)
+            : home.equals(other.namespace());
+    return peer.has("ipBlock")
+        || (namespace && Selectors.fits(peer.path("podSelector"), other.labels()));
+  }
+}

@@ -1,0 +1,124 @@
+package dev.tasuki.diagnosis.rule.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.path.Call;
+import dev.tasuki.diagnosis.path.ClusterNames;
+import dev.tasuki.diagnosis.path.ErrorKind;
+import dev.tasuki.diagnosis.path.Services;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.CallRule;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** A NetworkPolicy does not allow a call, or the lookup of its name. */
+public final class PolicyBlocks implements CallRule {
+  private static final NetworkPolicies.Peer DNS =
+      new NetworkPolicies.Peer(ClusterNames.NAMESPACE, ClusterNames.POD_LABELS);
+
+  @Override
+  public Optional<Suspect> check(Situation situation, Call call) {
+    NetworkPolicies policies = new NetworkPolicies(situation.cluster());
+    List<Workload> backends = situation.backends(call);
+    // Whoever gets an answer is not blocked: the cluster does not enforce the policy.
+    if (call.fails()
+        && call.errors().stream()
+            .allMatch(error -> !error.kind().unanswered() && error.kind() != ErrorKind.OTHER)) {
+      return Optional.empty();
+    }
+    Optional<NetworkPolicies.Peer> caller = call.caller().map(NetworkPolicies.Peer::of);
+    Text from =
+        call.caller()
+            .map(one -> Text.literal(one.toString()))
+            .orElseGet(() -> Text.of("diagnosis.anybody"));
+    if (!backends.isEmpty() && !call.ports().isEmpty()) {
+      Workload backend = backends.getFirst();
+      NetworkPolicies.Peer to = NetworkPolicies.Peer.of(backend);
+      Predicate<JsonNode> port =
+          entry -> call.ports().stream().anyMatch(one -> means(entry, one, backend));
+      int number = Services.target(call.ports().getFirst(), backend);
+      Optional<Suspect> found =
+          suspect(
+                  situation,
+                  call,
+                  policies.blocking("Ingress", to, caller, port),
+                  policy -> Text.of("diagnosis.policy-ingress", policy, backend, number, from))
+              .or(
+                  () ->
+                      caller.flatMap(
+                          own ->
+                              suspect(
+                                  situation,
+                                  call,
+                                  policies.blocking("Egress", own, Optional.of(to), port),
+                                  policy ->
+                                      Text.of(
+                                          "diagnosis.policy-egress",
+                                          policy,
+                                          from,
+                                          backend,
+                                          number))));
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return caller
+        .filter(_ -> call.service().isPresent() || call.failsWith(ErrorKind.NAME))
+        .flatMap(
+            own ->
+                suspect(
+                    situation,
+                    call,
+                    policies.blocking(
+                        "Egress",
+                        own,
+                        Optional.of(DNS),
+                        entry -> NetworkPolicies.means(entry, 53, List.of("dns"), "UDP")),
+                    policy -> Text.of("diagnosis.policy-dns", policy, from)));
+  }
+
+  private static boolean means(JsonNode entry, JsonNode servicePort, Workload backend) {
+    int number = Services.target(servicePort, backend);
+    List<String> names =
+        backend.containers().stream()
+            .flatMap(one -> Fields.list(one.path("ports")).stream())
+            .filter(one -> one.path("containerPort").asInt() == number)
+            .map(one -> one.path("name").asText())
+            .toList();
+    return NetworkPolicies.means(entry, number, names, servicePort.path("protocol").asText("TCP"));
+  }
+
+  private static Optional<Suspect> suspect(
+      Situation situation, Call call, List<Resource> blocking, Function<Resource, Text> summary) {
+    return blocking.stream()
+        .findFirst()
+        .filter(policy -> call.fails() || situation.recent(Writes.written(policy)))
+        .map(
+            policy -> {
+              Suspect suspect =
+                  new Suspect(CauseKind.NETWORK_POLICY, policy, summary.apply(policy))
+                      .because(Phrases.written(situation, policy))
+                      .because(call.fails() ? Text.EMPTY : Text.of("diagnosis.policy-unproved"))
+                      .advise(Text.of("diagnosis.policy-advice"));
+              if (Writes.earlier(policy, "/spec").isPresent()
+                  && !Writes.edits(policy).isEmpty()
+                  && !Writes.drift(policy).isEmpty()) {
+                return suspect.fix(Proposal.restore(policy, "/spec", MissingNode.getInstance()));
+              }
+              return blocking.size() == 1 && situation.recent(policy.created())
+                  ? suspect.fix(Proposal.delete(policy))
+                  : suspect;
+            });
+  }
+}

@@ -1,0 +1,50 @@
+package dev.tasuki.diagnosis.rule.network;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.path.Call;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The workload behind a Service has no replicas. */
+public final class ScaledToZero implements ServiceRule {
+  private static final Pattern DOWN =
+      Pattern.compile("^Scaled down .*?(?:to 0 from (\\d{1,6})|from (\\d{1,6}) to 0)$");
+
+  @Override
+  public Optional<Suspect> check(Situation situation, Call call, Resource service) {
+    List<Workload> backends = situation.backends(call);
+    if (backends.isEmpty()
+        || !backends.stream().allMatch(one -> one.resource().at("/spec/replicas").asLong(1) == 0)) {
+      return Optional.empty();
+    }
+    Workload workload = backends.getFirst();
+    Optional<Long> before = scaledDown(situation, workload);
+    return Optional.of(
+        new Suspect(
+                CauseKind.SCALED_TO_ZERO,
+                workload.resource(),
+                Text.of("diagnosis.zero", workload, service))
+            .in(workload)
+            .because(Phrases.scaled(situation, workload))
+            .fix(Proposal.scale(workload, before.orElse(1L), before.isPresent())));
+  }
+
+  /** How many replicas it had, if an event says that it was scaled to none. */
+  static Optional<Long> scaledDown(Situation situation, Workload workload) {
+    return situation
+        .cluster()
+        .events(workload.resource())
+        .filter(event -> workload.desired() == 0 && situation.recent(event.at()))
+        .flatMap(event -> DOWN.matcher(event.message()).results())
+        .map(match -> Long.parseLong(match.group(1) == null ? match.group(2) : match.group(1)))
+        .findFirst();
+  }
+}

@@ -1,0 +1,62 @@
+package dev.tasuki.diagnosis.rule.network;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.path.Call;
+import dev.tasuki.diagnosis.path.Services;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Selectors;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+
+/** A Service also sends to pods of workloads that do not have its port. */
+public final class SelectsOtherPods implements ServiceRule {
+  @Override
+  public Optional<Suspect> check(Situation situation, Call call, Resource service) {
+    List<Workload> backends = situation.backends(call);
+    Optional<Workload> meant =
+        SelectsNoPod.meant(situation, service)
+            .filter(one -> SelectsNoPod.listens(service, one))
+            .or(
+                () ->
+                    backends.stream()
+                        .filter(one -> SelectsNoPod.listens(service, one))
+                        .findFirst());
+    boolean numbered =
+        service.list("/spec/ports").stream().allMatch(port -> !port.path("targetPort").isTextual());
+    List<Workload> strangers =
+        backends.stream()
+            .filter(
+                one ->
+                    !one.ready().isEmpty()
+                        && !SelectsNoPod.listens(service, one)
+                        && (call.fails() || !Services.ports(one).isEmpty()))
+            .toList();
+    return meant
+        .filter(one -> !strangers.isEmpty() && (numbered || !backends.contains(one)))
+        .map(
+            one -> {
+              Text edited = Phrases.edited(situation, service, "spec.selector");
+              Suspect suspect =
+                  new Suspect(
+                          CauseKind.SERVICE_SELECTOR,
+                          service,
+                          Text.of(
+                              "diagnosis.selects-others",
+                              Fields.pairs(service.at("/spec/selector")),
+                              service,
+                              Phrases.some(strangers)))
+                      .because(edited);
+              return Selectors.has(SelectsNoPod.selector(one), strangers.getFirst().podLabels())
+                  ? suspect.advise(Text.of("diagnosis.selects-others-advice", one))
+                  : suspect.fix(
+                      Proposal.restore(service, "/spec/selector", SelectsNoPod.selector(one)));
+            });
+  }
+}

@@ -1,0 +1,108 @@
+package dev.tasuki.diagnosis.rule.network;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.path.Call;
+import dev.tasuki.diagnosis.path.ClusterNames;
+import dev.tasuki.diagnosis.path.ErrorKind;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** CoreDNS is configured to answer wrongly for a name. */
+public final class WrongCorefile implements DnsRule {
+  private static final String FIELD = "/data/Corefile";
+
+  /** A directive that overrides answers, with its block. Templates have braces of their own. */
+  private static final Pattern OVERRIDE =
+      Pattern.compile(
+          "(?m)^[ \\t]*(template|rewrite|hosts)\\b[^\\n{]*(\\{[^\\n]*}[ \\t]*$|\\{(?s:.{0,1000}?)^[ \\t]*})?[ \\t]*\\n?");
+
+  @Override
+  public Optional<Suspect> check(Situation situation, Workload caller, Call call) {
+    return situation
+        .cluster()
+        .find("ConfigMap", ClusterNames.NAMESPACE, ClusterNames.COREDNS)
+        .filter(map -> !map.text(FIELD).isEmpty())
+        .flatMap(map -> check(situation, call, map));
+  }
+
+  private static Optional<Suspect> check(Situation situation, Call call, Resource map) {
+    String corefile = map.text(FIELD);
+    Text edited = Phrases.edited(situation, map, "data");
+    Optional<String> override =
+        OVERRIDE
+            .matcher(corefile)
+            .results()
+            .map(MatchResult::group)
+            .filter(block -> covers(block.replace("\\", "").replace("[.]", "."), call))
+            .findFirst();
+    boolean noPlugin =
+        call.service().isPresent()
+            && !corefile.matches("(?s).*\\bkubernetes\\s+(\\S+\\s+)?cluster\\.local.*");
+    if (override.isEmpty()
+        && (edited.isEmpty()
+            || !(noPlugin
+                || (call.failsWith(ErrorKind.NAME)
+                    && (call.service().isPresent() || !call.address().maybeInCluster()))))) {
+      return Optional.empty();
+    }
+    Suspect suspect =
+        new Suspect(
+                CauseKind.DNS_CONFIG,
+                map,
+                Text.of("diagnosis.corefile", call.address().host(), map))
+            .because(
+                override
+                    .map(
+                        block ->
+                            Text.of(
+                                "diagnosis.corefile-has",
+                                Phrases.quoted(block.replaceAll("\\s+", " "))))
+                    .orElse(noPlugin ? Text.of("diagnosis.corefile-lacks") : Text.EMPTY))
+            .because(edited)
+            .advise(Text.of("diagnosis.corefile-advice"));
+    if (override.isPresent() || Writes.earlier(map, FIELD).isPresent()) {
+      Proposal fix =
+          Proposal.restore(map, FIELD, TextNode.valueOf(corefile.replace(override.orElse(""), "")));
+      situation
+          .cluster()
+          .find("Deployment", ClusterNames.NAMESPACE, ClusterNames.COREDNS)
+          .ifPresent(coredns -> fix.thenRestart(new Workload(coredns, List.of())));
+      suspect.fix(fix);
+    }
+    return Optional.of(suspect);
+  }
+
+  /** It names this Service, or answers with an error for a zone that the name is in. */
+  private static boolean covers(String block, Call call) {
+    String name =
+        call.service()
+            .map(one -> one.name() + "." + one.namespace() + ".svc.cluster.local")
+            .orElse(call.address().host());
+    List<String> zones =
+        Stream.of(block.split("[^-a-z0-9.]+", -1))
+            .map(word -> word.replaceAll("^\\.+|\\.+$", ""))
+            .filter(word -> word.contains("."))
+            .toList();
+    boolean named = zones.stream().anyMatch(zone -> (name + ".").startsWith(zone + "."));
+    boolean ofOther =
+        zones.stream()
+            .anyMatch(zone -> zone.contains(".svc") && !("." + name).endsWith("." + zone));
+    return !block.matches("(?s)\\s*template\\s+\\S+\\s+AAAA.*")
+        && (named
+            || (!ofOther
+                && block.matches("(?s).*(NXDOMAIN|SERVFAIL|REFUSED).*")
+                && zones.stream().anyMatch(zone -> name.endsWith("." + zone))));
+  }
+}

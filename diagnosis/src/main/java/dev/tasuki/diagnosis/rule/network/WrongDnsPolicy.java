@@ -1,0 +1,57 @@
+package dev.tasuki.diagnosis.rule.network;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.path.Call;
+import dev.tasuki.diagnosis.path.ErrorKind;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+
+/** The caller's pods do not ask the cluster's DNS. */
+public final class WrongDnsPolicy implements DnsRule {
+  private static final String FIELDS = "dnsPolicy|dnsConfig|hostNetwork";
+
+  @Override
+  public Optional<Suspect> check(Situation situation, Workload caller, Call call) {
+    JsonNode spec = caller.template().path("spec");
+    String policy = spec.path("dnsPolicy").asText("ClusterFirst");
+    boolean host = spec.path("hostNetwork").asBoolean() && policy.equals("ClusterFirst");
+    Optional<Release> release =
+        Release.of(situation.cluster(), caller)
+            .filter(
+                one ->
+                    (situation.recent(one.at()) || one.previousServes())
+                        && !one.touching(FIELDS).isEmpty());
+    // With None, a team may have named the cluster's DNS or a cache of it.
+    if (call.service().isEmpty()
+        || !(host
+            || policy.equals("Default")
+            || (policy.equals("None")
+                && (release.isPresent() || call.failsWith(ErrorKind.NAME))))) {
+      return Optional.empty();
+    }
+    Suspect suspect =
+        new Suspect(
+                CauseKind.DNS_POLICY,
+                caller.resource(),
+                Text.of(
+                    "diagnosis.dns-policy",
+                    caller,
+                    policy + (host ? " + hostNetwork" : ""),
+                    call.service().get()))
+            .in(caller)
+            .fix(
+                Proposal.restore(
+                    caller.resource(),
+                    "/spec/template/spec/dnsPolicy",
+                    TextNode.valueOf(host ? "ClusterFirstWithHostNet" : "ClusterFirst")));
+    return Optional.of(
+        release.map(one -> suspect.blame(situation, caller, one, FIELDS)).orElse(suspect));
+  }
+}

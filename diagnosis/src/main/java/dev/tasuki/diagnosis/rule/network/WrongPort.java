@@ -1,0 +1,163 @@
+package dev.tasuki.diagnosis.rule.network;
+
+import com.fasterxml.jackson.databind.node.IntNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.path.Call;
+import dev.tasuki.diagnosis.path.ErrorKind;
+import dev.tasuki.diagnosis.path.ErrorLine;
+import dev.tasuki.diagnosis.path.Services;
+import dev.tasuki.diagnosis.path.Setting;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.CallRule;
+import dev.tasuki.diagnosis.rule.ConfigEdit;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** A workload calls a port that the Service does not have, or calls itself by mistake. */
+public final class WrongPort implements CallRule {
+  @Override
+  public Optional<Suspect> check(Situation situation, Call call) {
+    if (!call.fails() || call.failsWith(ErrorKind.ANSWER) || call.caller().isEmpty()) {
+      return Optional.empty();
+    }
+    Workload caller = call.caller().get();
+    if (call.address().isLocal()) {
+      boolean own =
+          Services.ports(caller).contains(call.address().port())
+              || caller.live().stream()
+                  .anyMatch(
+                      pod ->
+                          pod.containers().stream()
+                                  .filter(one -> !one.init() || one.sidecar())
+                                  .count()
+                              > 1);
+      return Optional.of(call)
+          .filter(
+              _ ->
+                  call.failsWith(ErrorKind.REFUSED)
+                      && (!own || Addresses.release(situation, caller, call).isPresent()))
+          .map(
+              _ ->
+                  Addresses.suspect(
+                      situation,
+                      caller,
+                      call,
+                      Text.of("diagnosis.calls-itself", caller, call.address()),
+                      call.setting(),
+                      value -> value));
+    }
+    return call.service()
+        .filter(service -> !service.list("/spec/ports").isEmpty())
+        .flatMap(service -> check(situation, caller, call, service));
+  }
+
+  private static Optional<Suspect> check(
+      Situation situation, Workload caller, Call call, Resource service) {
+    List<String> ports = service.at("/spec/ports").findValuesAsText("port");
+    int port = call.address().port();
+    if (port == 0) {
+      return withoutPort(situation, caller, call, service, ports);
+    }
+    boolean direct =
+        service.text("/spec/clusterIP").equals("None")
+            && situation.backends(call).stream()
+                .anyMatch(one -> Services.ports(one).contains(port));
+    if (!call.ports().isEmpty() || direct) {
+      return Optional.empty();
+    }
+    Text summary =
+        Text.of("diagnosis.wrong-port", caller, call.address(), service, String.join(", ", ports));
+    if (call.setting().isEmpty()) {
+      // The configuration has another port by now.
+      Optional<ConfigEdit> unseen =
+          ConfigEdit.of(situation, caller).filter(edit -> !edit.stale().isEmpty()).findFirst();
+      if (unseen.isPresent()) {
+        return unseen.map(edit -> edit.staleSuspect().because(summary));
+      }
+    }
+    Text edited = Phrases.edited(situation, service, "spec.ports");
+    if (!edited.isEmpty()
+        && ports.size() == 1
+        && Addresses.release(situation, caller, call).isEmpty()) {
+      return Optional.of(
+          new Suspect(CauseKind.WRONG_ADDRESS, service, summary)
+              .because(edited)
+              .fix(Proposal.restore(service, "/spec/ports/0/port", IntNode.valueOf(port))));
+    }
+    return Optional.of(
+        Addresses.suspect(
+            situation,
+            caller,
+            call,
+            summary,
+            call.portSetting().or(call::setting),
+            value -> value.replace(String.valueOf(port), ports.getFirst())));
+  }
+
+  /** In place of a missing NAME_PORT, Kubernetes sets one that begins with tcp://. */
+  private static boolean hasPort(ErrorLine error, List<String> ports) {
+    return !error.text().contains(":tcp://")
+        && ports.stream().anyMatch(port -> error.text().contains(":" + port));
+  }
+
+  /**
+   * The variable with the port is gone, from the template or from the ConfigMap that was edited.
+   */
+  private static Optional<Suspect> withoutPort(
+      Situation situation, Workload caller, Call call, Resource service, List<String> ports) {
+    if (call.setting().filter(host -> host.value().equals(call.address().host())).isEmpty()
+        || call.errors().stream().anyMatch(error -> hasPort(error, ports))
+        || ports.contains("80")
+        || situation.backends(call).stream().allMatch(one -> one.ready().isEmpty())) {
+      return Optional.empty();
+    }
+    Setting host = call.setting().get();
+    List<String> maps =
+        Setting.environment(caller).stream().filter(id -> id.startsWith("ConfigMap/")).toList();
+    Optional<String> map =
+        ConfigEdit.of(situation, caller)
+            .map(edit -> edit.source().id())
+            .filter(maps::contains)
+            .findFirst()
+            .or(
+                () ->
+                    maps.stream()
+                        .filter(
+                            _ ->
+                                maps.size() == 1
+                                    && call.errors()
+                                        .getLast()
+                                        .text()
+                                        .matches(
+                                            ".*("
+                                                + Pattern.quote(host.value())
+                                                + ":(\\D|$)|(bad|invalid|missing) port).*"))
+                        .findFirst());
+    if (map.isEmpty() && Addresses.release(situation, caller, call).isEmpty()) {
+      return Optional.empty();
+    }
+    Text summary =
+        Text.of(
+            "diagnosis.no-port",
+            caller,
+            call.address(),
+            host.portName(),
+            service,
+            String.join(", ", ports));
+    return Optional.of(
+        Addresses.suspect(
+            situation,
+            caller,
+            call,
+            summary,
+            map.map(id -> new Setting(host.container(), host.portName(), "", id, host.portName())),
+            _ -> ports.getFirst()));
+  }
+}

@@ -1,0 +1,119 @@
+package dev.tasuki.diagnosis.rule.node;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkloadRule;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The kubelet has evicted pods, for a limit of their own or for pressure on the node. */
+public final class Evicted implements WorkloadRule {
+  private static final Duration LATELY = Duration.ofMinutes(10);
+  private static final Pattern OWN_LIMIT =
+      Pattern.compile(
+          "exceeds the total limit|exceeded its local ephemeral storage limit|EmptyDir volume .* exceeds");
+
+  private record Eviction(String pod, String node, Instant at, String message) {}
+
+  @Override
+  public Optional<Suspect> check(Situation situation, Workload workload) {
+    boolean asked = situation.asksAbout(workload);
+    Optional<Failure> failure = Failure.of(situation, workload).filter(one -> one.pod().live());
+    return evictions(situation, workload)
+        .max(Comparator.comparing(Eviction::at))
+        .filter(last -> asked || situation.within(LATELY, last.at()))
+        .filter(last -> failure.map(other -> outranks(last, other)).orElse(true))
+        .map(last -> suspect(situation, workload, last).in(workload).at(last.pod(), ""));
+  }
+
+  /** A replacement that is only starting does not hide an eviction. */
+  private static boolean outranks(Eviction eviction, Failure other) {
+    if (other.pod().ready()) {
+      return eviction.at().isAfter(other.container().ended());
+    }
+    return other.container().end().isEmpty()
+        && !other.container().waiting().matches(".*(Err|BackOff).*")
+        && other.situation().within(LATELY, eviction.at());
+  }
+
+  /** A pod that exits with 0 when it is evicted is left as Succeeded, and only its event tells. */
+  private static Stream<Eviction> evictions(Situation situation, Workload workload) {
+    return Stream.concat(
+        workload.pods().stream()
+            .filter(pod -> pod.resource().text("/status/reason").equals("Evicted"))
+            .map(
+                pod ->
+                    new Eviction(
+                        pod.name(),
+                        pod.node(),
+                        Fields.latest(Stream.of(pod.resource().created(), pod.worst().ended())),
+                        pod.resource().text("/status/message"))),
+        situation
+            .cluster()
+            .events(workload.namespace())
+            .filter(event -> event.is("Evicted") && workload.named(event.about()))
+            .filter(
+                event ->
+                    situation.within(LATELY, event.at())
+                        || workload.pods().stream()
+                            .anyMatch(pod -> !pod.live() && pod.name().equals(event.about())))
+            .map(
+                event ->
+                    new Eviction(
+                        event.about(),
+                        event.resource().text("/source/host"),
+                        event.at(),
+                        event.message())));
+  }
+
+  private static Suspect suspect(Situation situation, Workload workload, Eviction last) {
+    Text said = Phrases.quoted(last.message());
+    if (OWN_LIMIT.matcher(last.message()).find()) {
+      return new Suspect(
+              CauseKind.EVICTED_OWN_LIMIT,
+              workload.resource(),
+              Text.of("diagnosis.evicted-own", workload, situation.age(last.at()), said))
+          .advise(Text.of("diagnosis.evicted-own-advice"));
+    }
+    Text evicted =
+        Text.of(
+            "diagnosis.evicted", last.pod(), workload, last.node(), situation.age(last.at()), said);
+    Optional<Resource> node = situation.cluster().find("Node", "", last.node());
+    return node.flatMap(one -> pressure(situation, one))
+        .map(suspect -> suspect.because(evicted))
+        .orElseGet(
+            () ->
+                new Suspect(CauseKind.EVICTED, workload.resource(), evicted)
+                    .because(node.isPresent() ? Text.of("diagnosis.no-pressure") : Text.EMPTY)
+                    .advise(Text.of("diagnosis.evicted-advice")));
+  }
+
+  /** Absent if the node reports none. */
+  static Optional<Suspect> pressure(Situation situation, Resource node) {
+    return Stream.of("DiskPressure", "MemoryPressure", "PIDPressure")
+        .flatMap(type -> node.condition(type, "True").stream())
+        .findFirst()
+        .map(
+            pressure ->
+                new Suspect(
+                        CauseKind.NODE_PRESSURE,
+                        node,
+                        Text.of(
+                            "diagnosis.pressure",
+                            node,
+                            pressure.path("type").asText(),
+                            situation.age(Fields.time(pressure.path("lastTransitionTime")))))
+                    .advise(Text.of("diagnosis.pressure-advice", node.name())));
+  }
+}

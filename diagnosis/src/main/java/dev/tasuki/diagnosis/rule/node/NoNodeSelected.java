@@ -1,0 +1,36 @@
+package dev.tasuki.diagnosis.rule.node;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Selectors;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+
+/** No node has the labels that the pod asks for. */
+public final class NoNodeSelected implements SchedulingRule {
+  @Override
+  public Optional<Suspect> check(Unplaced pod) {
+    Failure failure = pod.failure();
+    String asked =
+        (Fields.pairs(pod.pod().at("/spec/nodeSelector")) + " " + Selectors.shown(pod.affinity()))
+            .strip();
+    boolean none =
+        failure.cluster().hasAll("Node", "")
+            ? pod.selected().isEmpty()
+            : pod.says("available: \\d+ node\\(s\\) didn't match Pod's node affinity/selector$");
+    if (!none || asked.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        failure.orRelease(
+            failure
+                .suspect(
+                    CauseKind.NODE_SELECTOR,
+                    Text.of("diagnosis.node-selector", failure.workload(), asked))
+                .because(pod.scheduler())
+                .advise(Text.of("diagnosis.node-selector-advice")),
+            "nodeSelector|nodeAffinity"));
+  }
+}

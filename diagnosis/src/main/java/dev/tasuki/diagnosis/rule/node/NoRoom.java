@@ -1,0 +1,73 @@
+package dev.tasuki.diagnosis.rule.node;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The nodes are full, or the pod asks for more than any of them has. */
+public final class NoRoom implements SchedulingRule {
+  private static final Pattern SHORT = Pattern.compile("Insufficient ([-\\w./]*\\w)");
+
+  @Override
+  public Optional<Suspect> check(Unplaced pod) {
+    if (!pod.says("Insufficient|Too many pods|no nodes available")) {
+      return Optional.empty();
+    }
+    Failure failure = pod.failure();
+    Optional<String> tooLarge = tooLarge(pod);
+    String resource = tooLarge.or(() -> Fields.group(SHORT, pod.message())).orElse("cpu");
+    String asked =
+        pod.pod().list("/spec/containers").stream()
+            .map(one -> one.at("/resources/requests").path(resource).asText("0"))
+            .collect(Collectors.joining(" + "));
+    Suspect suspect =
+        tooLarge.isPresent()
+            ? failure
+                .suspect(
+                    CauseKind.REQUEST_TOO_LARGE,
+                    Text.of("diagnosis.too-large", failure.workload(), resource, asked))
+                .advise(Text.of("diagnosis.too-large-advice"))
+            : failure
+                .suspect(
+                    CauseKind.NO_ROOM,
+                    Text.of("diagnosis.no-room", failure.workload(), resource, asked))
+                .advise(Text.of("diagnosis.no-room-advice"));
+    return Optional.of(
+        failure.orRelease(
+            suspect.because(pod.scheduler()),
+            "resources.requests|resources.limits." + Pattern.quote(resource)));
+  }
+
+  /** A resource of which the pod asks for more than any node that it may use has. */
+  static Optional<String> tooLarge(Unplaced pod) {
+    List<Resource> nodes = pod.eligible();
+    return SHORT
+        .matcher(pod.message())
+        .results()
+        .map(match -> match.group(1))
+        .filter(_ -> pod.failure().cluster().hasAll("Node", "") && !nodes.isEmpty())
+        .filter(
+            resource -> {
+              double asked =
+                  pod.pod().list("/spec/containers").stream()
+                      .mapToDouble(
+                          one ->
+                              Fields.quantity(
+                                  one.at("/resources/requests").path(resource).asText()))
+                      .sum();
+              return nodes.stream()
+                  .map(node -> node.at("/status/allocatable"))
+                  .allMatch(
+                      has ->
+                          has.isObject() && Fields.quantity(has.path(resource).asText()) < asked);
+            })
+        .findFirst();
+  }
+}

@@ -1,0 +1,63 @@
+package dev.tasuki.diagnosis.rule.node;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkloadRule;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A pod that is not Ready, or does not terminate, is on a node that is not Ready or is gone. */
+public final class NodeDown implements WorkloadRule {
+  @Override
+  public Optional<Suspect> check(Situation situation, Workload workload) {
+    return Stream.concat(
+            situation.failing(workload).stream(),
+            workload.pods().stream()
+                .filter(pod -> pod.resource().deleted().isPresent() && workload.lacksPods()))
+        .filter(pod -> !pod.node().isEmpty())
+        .flatMap(pod -> check(new Failure(situation, workload, pod, pod.worst())).stream())
+        .findFirst();
+  }
+
+  private static Optional<Suspect> check(Failure failure) {
+    String name = failure.pod().node();
+    if (failure.cluster().lacks("Node", "", name) && failure.pod().live()) {
+      Suspect gone =
+          failure
+              .suspect(
+                  CauseKind.NODE_DOWN,
+                  Text.of("diagnosis.node-gone", failure.pod(), failure.workload(), name))
+              .advise(Text.of("diagnosis.node-gone-advice"));
+      return Optional.of(failure.orRelease(gone, "nodeName"));
+    }
+    return failure.cluster().find("Node", "", name).flatMap(node -> of(failure, node));
+  }
+
+  /** Absent if the node is Ready. */
+  static Optional<Suspect> of(Failure failure, Resource node) {
+    return node.condition("Ready", "Unknown")
+        .or(() -> node.condition("Ready", "False"))
+        .map(
+            ready ->
+                new Suspect(
+                        CauseKind.NODE_DOWN,
+                        node,
+                        Text.of(
+                            "diagnosis.node-down",
+                            node,
+                            failure.pod(),
+                            failure.workload(),
+                            failure.situation().age(Fields.time(ready.path("lastTransitionTime"))),
+                            Phrases.quoted(ready.path("message").asText())))
+                    .in(failure.workload())
+                    .at(failure.pod().name(), "")
+                    .advise(Text.of("diagnosis.node-down-advice", node.name())));
+  }
+}

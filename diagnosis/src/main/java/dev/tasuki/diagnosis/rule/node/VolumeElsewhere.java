@@ -1,0 +1,50 @@
+package dev.tasuki.diagnosis.rule.node;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+
+/** The pod's volume can only be used where the pod may not run. */
+public final class VolumeElsewhere implements SchedulingRule {
+  @Override
+  public Optional<Suspect> check(Unplaced pod) {
+    Failure failure = pod.failure();
+    boolean conflict =
+        pod.says(
+            "volume node affinity|PersistentVolume's node affinity|volume zone|ReadWriteOncePod");
+    // In a cluster of several zones the scheduler always says so of the other zones.
+    if (!conflict
+        || (!pod.eligible().isEmpty()
+            && pod.says("Insufficient|Too many pods|unschedulable|taint")
+            && !pod.says("anti-affinity"))) {
+      return Optional.empty();
+    }
+    List<String> claims =
+        pod.claims().stream()
+            .map(
+                claim ->
+                    claim.id()
+                        + " ("
+                        + String.join(", ", Fields.texts(claim.at("/spec/accessModes")))
+                        + ")")
+            .toList();
+    String selector = Fields.pairs(pod.pod().at("/spec/nodeSelector"));
+    Suspect suspect =
+        failure
+            .suspect(
+                CauseKind.VOLUME_CONFLICT,
+                Text.of(
+                    "diagnosis.volume-conflict",
+                    Phrases.some(claims.isEmpty() ? pod.claimNames() : claims),
+                    failure.workload()))
+            .because(pod.scheduler())
+            .because(selector.isEmpty() ? Text.EMPTY : Text.of("diagnosis.pod-selects", selector))
+            .advise(Text.of("diagnosis.volume-conflict-advice"));
+    return Optional.of(pod.fewerOrRelease(suspect, "nodeSelector|ffinity|claimName"));
+  }
+}

@@ -1,0 +1,139 @@
+package dev.tasuki.diagnosis.rule.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.LongNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
+import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Rule;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Container;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A HorizontalPodAutoscaler cannot work, has an implausible target, or is at its maximum. */
+public final class AutoscalerFails implements Rule {
+  private static final int LOW_PERCENT = 30;
+
+  @Override
+  public Stream<Suspect> check(Situation situation) {
+    return situation.examined().stream()
+        .flatMap(
+            workload ->
+                situation
+                    .cluster()
+                    .all("HorizontalPodAutoscaler", workload.namespace())
+                    .filter(
+                        scaler ->
+                            workload
+                                .resource()
+                                .id()
+                                .equals(
+                                    scaler.text("/spec/scaleTargetRef/kind")
+                                        + "/"
+                                        + scaler.text("/spec/scaleTargetRef/name")))
+                    .filter(_ -> workload.desired() > 0)
+                    .flatMap(scaler -> check(situation, workload, scaler).stream())
+                    .map(suspect -> suspect.in(workload)));
+  }
+
+  private static Optional<Suspect> check(Situation situation, Workload workload, Resource scaler) {
+    boolean full =
+        scaler
+            .condition("ScalingLimited", "True")
+            .filter(one -> one.path("reason").asText().equals("TooManyReplicas"))
+            .isPresent();
+    List<JsonNode> metrics = scaler.list("/spec/metrics");
+    for (int i = 0; i < metrics.size(); i++) {
+      String resource = metrics.get(i).at("/resource/name").asText();
+      int percent = metrics.get(i).at("/resource/target/averageUtilization").asInt();
+      Optional<Container> bare =
+          workload.live().stream()
+              .flatMap(pod -> pod.containers().stream())
+              .filter(one -> !one.init() && !one.spec().at("/resources/requests").has(resource))
+              .findFirst();
+      if (percent > 0 && bare.isPresent()) {
+        Suspect suspect =
+            new Suspect(
+                    CauseKind.AUTOSCALER,
+                    scaler,
+                    Text.of(
+                        "diagnosis.scaler-request", scaler, resource, bare.get().name(), workload))
+                .advise(Text.of("diagnosis.scaler-request-advice"));
+        return Optional.of(
+            Release.of(situation.cluster(), workload)
+                .filter(
+                    release ->
+                        situation.recent(release.at()) && !release.touching("requests").isEmpty())
+                .map(release -> suspect.blame(situation, workload, release, "requests"))
+                .orElse(suspect));
+      }
+      if (percent > 0
+          && percent <= LOW_PERCENT
+          && (full
+              || situation.recent(
+                  Writes.edit(scaler, "spec.metrics").map(Change::at).orElse(scaler.created())))) {
+        return Optional.of(
+            new Suspect(
+                    CauseKind.AUTOSCALER,
+                    scaler,
+                    Text.of(
+                        "diagnosis.scaler-low",
+                        scaler,
+                        percent,
+                        resource,
+                        workload,
+                        scaler.number("/spec/maxReplicas")))
+                .because(Phrases.written(situation, scaler))
+                .fix(
+                    Proposal.restore(
+                        scaler,
+                        "/spec/metrics/" + i + "/resource/target/averageUtilization",
+                        IntNode.valueOf(70))));
+      }
+    }
+    if (full) {
+      return Optional.of(
+          new Suspect(
+                  CauseKind.AUTOSCALER_AT_MAXIMUM,
+                  scaler,
+                  Text.of(
+                      "diagnosis.scaler-full",
+                      scaler,
+                      scaler.number("/spec/maxReplicas"),
+                      workload))
+              .because(Phrases.edited(situation, scaler, "spec"))
+              .fix(
+                  Proposal.restore(
+                      scaler,
+                      "/spec/maxReplicas",
+                      LongNode.valueOf(Math.ceilDiv(scaler.number("/spec/maxReplicas") * 3, 2)))));
+    }
+    // Pods that are not Ready have no metrics, which is then a symptom.
+    return scaler
+        .condition("AbleToScale", "False")
+        .or(() -> scaler.condition("ScalingActive", "False"))
+        .filter(_ -> !workload.lacksPods())
+        .map(
+            condition ->
+                new Suspect(
+                        CauseKind.AUTOSCALER,
+                        scaler,
+                        Text.of(
+                            "diagnosis.scaler-inactive",
+                            scaler,
+                            workload,
+                            Phrases.quoted(condition.path("message").asText())))
+                    .because(Phrases.written(situation, scaler))
+                    .advise(Text.of("diagnosis.scaler-inactive-advice")));
+  }
+}

@@ -1,0 +1,95 @@
+package dev.tasuki.diagnosis.rule.workload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkloadRule;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+
+/**
+ * A Job has failed or passed its deadline; or it was asked about, and is suspended or still runs.
+ */
+public final class JobFails implements WorkloadRule {
+  @Override
+  public Optional<Suspect> check(Situation situation, Workload job) {
+    Resource object = job.resource();
+    Optional<JsonNode> failed =
+        object.condition("Failed", "True").or(() -> object.condition("FailureTarget", "True"));
+    boolean asked = !situation.subject().wide();
+    if (!job.isJob()
+        || object.condition("Complete", "True").isPresent()
+        || (!asked
+            && failed
+                .filter(one -> situation.recent(Fields.time(one.path("lastTransitionTime"))))
+                .isEmpty())) {
+      return Optional.empty();
+    }
+    Optional<Failure> last =
+        Failure.of(situation, job)
+            .or(
+                () ->
+                    job.pods().stream()
+                        .max(Pod.bySeverity())
+                        .map(pod -> new Failure(situation, job, pod, pod.worst())));
+    Suspect suspect =
+        failed
+            .map(condition -> failed(job, condition))
+            .orElseGet(() -> open(situation, job))
+            .in(job);
+    last.ifPresentOrElse(
+        failure ->
+            suspect
+                .at(failure.pod().name(), failure.container().name())
+                .because(
+                    failure.container().end().isPresent()
+                        ? Text.of(
+                            "diagnosis.job-exit", failure.container().name(), failure.exitCode())
+                        : Text.EMPTY)
+                .because(failure.log()),
+        () ->
+            suspect.because(
+                failed.isPresent() && situation.cluster().hasAll("Pod", job.namespace())
+                    ? Text.of("diagnosis.job-pods-gone")
+                    : Text.EMPTY));
+    return Optional.of(suspect);
+  }
+
+  private static Suspect failed(Workload job, JsonNode condition) {
+    String reason = condition.path("reason").asText();
+    Suspect suspect =
+        reason.equals("DeadlineExceeded")
+            ? new Suspect(
+                CauseKind.JOB_DEADLINE,
+                job.resource(),
+                Text.of(
+                    "diagnosis.job-deadline",
+                    job,
+                    job.resource().number("/spec/activeDeadlineSeconds")))
+            : new Suspect(
+                CauseKind.JOB_FAILED, job.resource(), Text.of("diagnosis.job-failed", job, reason));
+    return job.resource().owner().startsWith("CronJob/")
+        ? suspect.fix(Proposal.rerun(job))
+        : suspect.advise(Text.of("diagnosis.job-recreate"));
+  }
+
+  private static Suspect open(Situation situation, Workload job) {
+    return job.resource().at("/spec/suspend").asBoolean()
+        ? new Suspect(
+                CauseKind.JOB_SUSPENDED, job.resource(), Text.of("diagnosis.job-suspended", job))
+            .fix(Proposal.restore(job.resource(), "/spec/suspend", BooleanNode.FALSE))
+        : new Suspect(
+                CauseKind.JOB_RUNNING,
+                job.resource(),
+                Text.of("diagnosis.job-running", job, situation.age(job.resource().created())))
+            .advise(Text.of("diagnosis.job-running-advice"));
+  }
+}

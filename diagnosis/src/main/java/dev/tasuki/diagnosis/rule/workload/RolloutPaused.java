@@ -1,0 +1,38 @@
+package dev.tasuki.diagnosis.rule.workload;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.WorkloadRule;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+
+/** A Deployment is paused while it has pods to replace, or lacks some. */
+public final class RolloutPaused implements WorkloadRule {
+  @Override
+  public Optional<Suspect> check(Situation situation, Workload workload) {
+    Resource object = workload.resource();
+    if (!object.at("/spec/paused").asBoolean()
+        || (!workload.lacksPods()
+            && object.number("/status/updatedReplicas") >= workload.desired())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Suspect(
+                CauseKind.ROLLOUT_PAUSED,
+                object,
+                Text.of(
+                    "diagnosis.paused",
+                    workload,
+                    object.number("/status/updatedReplicas"),
+                    workload.desired()))
+            .in(workload)
+            .because(Phrases.edited(situation, object, "spec.paused"))
+            .fix(Proposal.restore(object, "/spec/paused", MissingNode.getInstance())));
+  }
+}

@@ -1,0 +1,54 @@
+package dev.tasuki.diagnosis.rule.workload;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Failure;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.Rule;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import java.util.stream.Stream;
+
+/** A rolling update was allowed to stop every pod before a new one was Ready. */
+public final class StrategyStopsAll implements Rule {
+  private static final String FIELD = "/spec/strategy/rollingUpdate";
+
+  @Override
+  public Stream<Suspect> check(Situation situation) {
+    return situation.examined().stream()
+        .filter(one -> one.lacksPods() && one.available() == 0 && stopsAll(one))
+        .filter(
+            one ->
+                Failure.of(situation, one)
+                    .flatMap(failure -> failure.release(Failure.ANY_FIELD))
+                    .isPresent())
+        .map(
+            one ->
+                new Suspect(
+                        CauseKind.ROLLOUT_STRATEGY,
+                        one.resource(),
+                        Text.of(
+                            "diagnosis.strategy",
+                            one,
+                            one.resource().text(FIELD + "/maxUnavailable")))
+                    .in(one)
+                    .because(Phrases.edited(situation, one.resource(), "spec.strategy"))
+                    .fix(
+                        Proposal.restore(
+                            one.resource(),
+                            FIELD,
+                            Json.mapper()
+                                .createObjectNode()
+                                .put("maxSurge", "25%")
+                                .put("maxUnavailable", "25%"))));
+  }
+
+  private static boolean stopsAll(Workload workload) {
+    String most = workload.resource().text(FIELD + "/maxUnavailable");
+    return most.equals("100%") || Fields.quantity(most) >= workload.desired();
+  }
+}

@@ -1,0 +1,5 @@
+/** Rules for Jobs, rollouts, autoscalers and deletions. */
+@NullMarked
+package dev.tasuki.diagnosis.rule.workload;
+
+import org.jspecify.annotations.NullMarked;

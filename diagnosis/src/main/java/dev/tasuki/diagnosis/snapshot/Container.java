@@ -1,0 +1,89 @@
+package dev.tasuki.diagnosis.snapshot;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A container of a pod: what was asked for, and what the kubelet says of it. */
+public record Container(JsonNode spec, JsonNode status, boolean init) {
+  public String name() {
+    return spec.path("name").asText();
+  }
+
+  public boolean ready() {
+    return status.path("ready").asBoolean();
+  }
+
+  public boolean running() {
+    return status.path("state").has("running");
+  }
+
+  /** An init container that runs beside the others. */
+  public boolean sidecar() {
+    return init && spec.path("restartPolicy").asText().equals("Always");
+  }
+
+  /** It has ended with 0, and that was its job. */
+  public boolean completed() {
+    return status.at("/state/terminated/exitCode").asInt(-1) == 0
+        && !sidecar()
+        && (init || restarts() == 0);
+  }
+
+  /** Why it waits; empty if it does not. */
+  public String waiting() {
+    return status.at("/state/waiting/reason").asText();
+  }
+
+  public String waitingMessage() {
+    return status.at("/state/waiting/message").asText();
+  }
+
+  public long restarts() {
+    return status.path("restartCount").asLong();
+  }
+
+  /** Its last end. Between restarts a kubelet reports that as the present state for a while. */
+  public Optional<JsonNode> end() {
+    return Stream.of(status.at("/state/terminated"), status.at("/lastState/terminated"))
+        .filter(end -> end.isObject() && !completed())
+        .findFirst();
+  }
+
+  /** The epoch if it never ended. */
+  public Instant ended() {
+    return end().map(end -> Fields.time(end.path("finishedAt"))).orElse(Instant.EPOCH);
+  }
+
+  public boolean outOfMemory() {
+    return end()
+        .filter(
+            end ->
+                end.path("reason").asText().equals("OOMKilled")
+                    || end.path("message")
+                        .asText()
+                        .matches("(?s).*(OOM-killed|cannot allocate memory).*"))
+        .isPresent();
+  }
+
+  /** When it last started; the epoch if it never did. */
+  public Instant started() {
+    return Fields.latest(
+        Stream.of("/state/running", "/state/terminated", "/lastState/terminated")
+            .map(state -> Fields.time(status.at(state + "/startedAt"))));
+  }
+
+  /** How much it says about a failure of its pod. */
+  int severity() {
+    if (completed() || ready()) {
+      return end().isPresent() ? 2 : 0;
+    }
+    if (end().isPresent()
+        || !Set.of("", "PodInitializing", "ContainerCreating").contains(waiting())) {
+      return 4;
+    }
+    return running() ? 3 : 1;
+  }
+}

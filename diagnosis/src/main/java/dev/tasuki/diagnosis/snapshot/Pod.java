@@ -1,0 +1,82 @@
+package dev.tasuki.diagnosis.snapshot;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A view of a Pod. */
+public record Pod(Resource resource) {
+  public String name() {
+    return resource.name();
+  }
+
+  /** Empty while it has none. */
+  public String node() {
+    return resource.text("/spec/nodeName");
+  }
+
+  public boolean ready() {
+    return resource.condition("Ready", "True").isPresent();
+  }
+
+  /** When it last became Ready; the epoch if it is not. */
+  public Instant readySince() {
+    return resource
+        .condition("Ready", "True")
+        .map(one -> Fields.time(one.path("lastTransitionTime")))
+        .orElse(Instant.EPOCH);
+  }
+
+  /** It has neither ended nor been deleted. */
+  public boolean live() {
+    return resource.deleted().isEmpty()
+        && !Set.of("Succeeded", "Failed").contains(resource.text("/status/phase"));
+  }
+
+  /** In the order in which they start. */
+  public List<Container> containers() {
+    return Stream.concat(
+            containers("initContainers", "initContainerStatuses", true),
+            containers("containers", "containerStatuses", false))
+        .toList();
+  }
+
+  private Stream<Container> containers(String specs, String statuses, boolean init) {
+    return resource.list("/spec/" + specs).stream()
+        .map(
+            spec ->
+                new Container(
+                    spec,
+                    resource.list("/status/" + statuses).stream()
+                        .filter(status -> status.path("name").equals(spec.path("name")))
+                        .findFirst()
+                        .orElse(MissingNode.getInstance()),
+                    init));
+  }
+
+  /** The container that says most about what is wrong; of equals, the one that starts first. */
+  public Container worst() {
+    return containers().stream()
+        .max(Comparator.comparingInt(Container::severity).thenComparing(Container::ended))
+        .orElseGet(
+            () -> new Container(MissingNode.getInstance(), MissingNode.getInstance(), false));
+  }
+
+  /** Orders pods by how much they say about a failure. */
+  public static Comparator<Pod> bySeverity() {
+    return Comparator.comparingInt((Pod pod) -> pod.worst().severity())
+        .thenComparing(pod -> pod.resource().created());
+  }
+
+  public Read log(Container container, boolean previous) {
+    return new Read.LogEnd(resource.namespace(), name(), container.name(), previous);
+  }
+
+  @Override
+  public String toString() {
+    return name();
+  }
+}

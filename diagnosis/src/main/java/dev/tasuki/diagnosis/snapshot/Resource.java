@@ -1,0 +1,135 @@
+package dev.tasuki.diagnosis.snapshot;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One object of the Kubernetes API. Two are equal if namespace, kind and name are. */
+public final class Resource {
+  /** The field in which a snapshot says which tool manages the object. */
+  public static final String MANAGED_BY = "managedBy";
+
+  /** The field in which a snapshot keeps what {@code kubectl apply} last applied. */
+  public static final String LAST_APPLIED = "lastApplied";
+
+  private final JsonNode json;
+  private final String key;
+
+  @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+  public Resource(JsonNode json) {
+    this.json = json;
+    this.key =
+        key(
+            json.path("kind").asText(),
+            json.at("/metadata/namespace").asText(),
+            json.at("/metadata/name").asText());
+  }
+
+  /** Without the parts that are empty. */
+  static String key(String kind, String namespace, String name) {
+    return (namespace.isEmpty() ? "" : namespace + "/") + kind + (name.isEmpty() ? "" : "/" + name);
+  }
+
+  /** Such as {@code shop/Service/api}. */
+  public String key() {
+    return key;
+  }
+
+  @JsonValue
+  public JsonNode json() {
+    return json;
+  }
+
+  public String kind() {
+    return json.path("kind").asText();
+  }
+
+  public boolean is(String kind) {
+    return kind().equals(kind);
+  }
+
+  public String name() {
+    return json.path("metadata").path("name").asText();
+  }
+
+  public String namespace() {
+    return json.path("metadata").path("namespace").asText();
+  }
+
+  /** Such as {@code Service/api}. */
+  public String id() {
+    return kind() + "/" + name();
+  }
+
+  public JsonNode at(String pointer) {
+    return json.at(pointer);
+  }
+
+  public String text(String pointer) {
+    return at(pointer).asText("");
+  }
+
+  public long number(String pointer) {
+    return at(pointer).asLong();
+  }
+
+  public List<JsonNode> list(String pointer) {
+    return Fields.list(at(pointer));
+  }
+
+  public Map<String, String> labels() {
+    return Fields.map(at("/metadata/labels"));
+  }
+
+  public String annotation(String name) {
+    return at("/metadata/annotations").path(name).asText();
+  }
+
+  public Instant created() {
+    return Fields.time(at("/metadata/creationTimestamp"));
+  }
+
+  /** When it should have been gone; absent if nobody has deleted it. */
+  public Optional<Instant> deleted() {
+    return Optional.of(Fields.time(at("/metadata/deletionTimestamp")))
+        .filter(Instant.EPOCH::isBefore);
+  }
+
+  /** Kind and name of its owner; empty for none. */
+  public String owner() {
+    JsonNode owner = at("/metadata/ownerReferences/0");
+    return owner.isMissingNode()
+        ? ""
+        : owner.path("kind").asText() + "/" + owner.path("name").asText();
+  }
+
+  /** The condition of this type, if it has this status. */
+  public Optional<JsonNode> condition(String type, String status) {
+    return list("/status/conditions").stream()
+        .filter(
+            one ->
+                one.path("type").asText().equals(type)
+                    && one.path("status").asText().equals(status))
+        .findFirst();
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Resource resource && key.equals(resource.key);
+  }
+
+  @Override
+  public int hashCode() {
+    return key.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return id();
+  }
+}

@@ -1,0 +1,30 @@
+package dev.tasuki.diagnosis.snapshot;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What was read of a cluster at one time. It holds no value of a Secret, and can be written as
+ * JSON.
+ *
+ * @param logs by the {@link Read#key} of each
+ * @param answered the keys of the reads that were answered in full
+ */
+public record Snapshot(
+    Instant at,
+    Diagnose.Input asked,
+    List<Resource> objects,
+    Map<String, List<LogLine>> logs,
+    List<String> answered,
+    List<Unread> unread) {
+  public Snapshot {
+    objects = objects.stream().distinct().sorted(Comparator.comparing(Resource::key)).toList();
+    logs = Map.copyOf(logs);
+    answered = answered.stream().sorted().toList();
+    unread = unread.stream().sorted(Comparator.comparing(Unread::what)).toList();
+  }
+}

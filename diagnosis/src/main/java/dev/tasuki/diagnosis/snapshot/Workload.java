@@ -1,0 +1,131 @@
+package dev.tasuki.diagnosis.snapshot;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A Deployment, StatefulSet, DaemonSet or Job with its pods; or a ReplicaSet or pod of none. */
+public record Workload(Resource resource, List<Pod> pods) {
+  public Workload {
+    pods = List.copyOf(pods);
+  }
+
+  /** All that a snapshot has. */
+  public static List<Workload> in(Cluster cluster) {
+    List<Workload> all = new ArrayList<>();
+    Stream.of("Deployment", "StatefulSet", "DaemonSet", "Job")
+        .flatMap(cluster::all)
+        .forEach(one -> all.add(of(cluster, one)));
+    cluster
+        .all("ReplicaSet")
+        .filter(
+            set ->
+                set.number("/spec/replicas") > 0
+                    && cluster.find(set.namespace(), set.owner()).isEmpty())
+        .forEach(set -> all.add(of(cluster, set)));
+    Set<Pod> owned = all.stream().flatMap(one -> one.pods().stream()).collect(Collectors.toSet());
+    cluster
+        .all("Pod")
+        .map(Pod::new)
+        .filter(pod -> !owned.contains(pod))
+        .forEach(pod -> all.add(new Workload(pod.resource(), List.of(pod))));
+    return all;
+  }
+
+  private static Workload of(Cluster cluster, Resource owner) {
+    return new Workload(
+        owner,
+        Stream.concat(Stream.of(owner), cluster.ownedBy(owner, "ReplicaSet"))
+            .flatMap(one -> cluster.ownedBy(one, "Pod"))
+            .map(Pod::new)
+            .toList());
+  }
+
+  public String namespace() {
+    return resource.namespace();
+  }
+
+  public boolean isJob() {
+    return resource.is("Job");
+  }
+
+  /** Metadata and spec of its pods. */
+  public JsonNode template() {
+    return resource.is("Pod") ? resource.json() : resource.at("/spec/template");
+  }
+
+  public Map<String, String> podLabels() {
+    return Fields.map(template().at("/metadata/labels"));
+  }
+
+  /** The containers of its template, init containers first. */
+  public List<JsonNode> containers() {
+    return Stream.of("/spec/initContainers", "/spec/containers")
+        .flatMap(field -> Fields.list(template().at(field)).stream())
+        .toList();
+  }
+
+  public List<Pod> live() {
+    return pods.stream().filter(Pod::live).toList();
+  }
+
+  public List<Pod> ready() {
+    return pods.stream().filter(pod -> pod.live() && pod.ready()).toList();
+  }
+
+  public long desired() {
+    return switch (resource.kind()) {
+      case "Job" -> 0;
+      case "Pod" -> resource.text("/status/phase").equals("Succeeded") ? 0 : 1;
+      case "DaemonSet" -> resource.number("/status/desiredNumberScheduled");
+      default -> resource.at("/spec/replicas").asLong(1);
+    };
+  }
+
+  public long available() {
+    return switch (resource.kind()) {
+      case "Job" -> 0;
+      case "Pod" -> ready().size();
+      case "DaemonSet" -> resource.number("/status/numberAvailable");
+      default -> resource.number("/status/availableReplicas");
+    };
+  }
+
+  public boolean lacksPods() {
+    return available() < desired();
+  }
+
+  /** Whether a pod of this name, which may be gone, is or was one of its own. */
+  public boolean named(String pod) {
+    String suffix =
+        switch (resource.kind()) {
+          case "Deployment" -> "-[b-df-hj-np-tv-z2-9]{5,10}-?[a-z0-9]{5}";
+          case "StatefulSet" -> "-[0-9]+";
+          case "Pod" -> "";
+          default -> "(-[0-9]+)?-[a-z0-9]{5}";
+        };
+    return pods.stream().anyMatch(one -> one.name().equals(pod))
+        || (pod.startsWith(resource.name())
+            && pod.substring(resource.name().length()).matches(suffix));
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Workload workload && resource.equals(workload.resource);
+  }
+
+  @Override
+  public int hashCode() {
+    return resource.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return resource.id();
+  }
+}

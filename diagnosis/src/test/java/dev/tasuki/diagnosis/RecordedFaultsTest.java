@@ -1,0 +1,62 @@
+package dev.tasuki.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Wording;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class RecordedFaultsTest {
+  static Stream<Named<JsonNode>> cases() throws IOException {
+    return Recordings.cases().stream().map(one -> Named.of(one.path("name").asText(), one));
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void aFaultGetsItsCausesAndNoOthers(JsonNode fault) {
+    Snapshot snapshot = Recordings.of(fault.path("name").asText() + ".broken");
+    Wording finding = Diagnosis.of(snapshot).finding();
+    assertThat(Recordings.causes(snapshot))
+        .as(finding.en())
+        .isEqualTo(
+            Fields.texts(fault.path("causes")).stream()
+                .map(cause -> cause.replace("$NS", snapshot.asked().namespace()))
+                .toList());
+    assertThat(Fields.texts(fault.path("says")))
+        .allSatisfy(part -> assertThat(finding.en()).contains(part));
+    assertThat(finding.en()).contains(snapshot.asked().namespace()).hasSizeLessThan(1100);
+    assertThat(finding.ja()).contains("。");
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void whatLooksAlikeAndIsHealthyHasNoCauseAndGetsNoAllClear(JsonNode fault) {
+    Snapshot snapshot = Recordings.of(fault.path("name").asText() + ".healthy");
+    assertThat(Diagnosis.of(snapshot).finding().en())
+        .startsWith("No cause was found")
+        .contains("not an all-clear");
+    assertThat(Recordings.causes(Recordings.about(snapshot, ""))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("cases")
+  void aDeniedReadIsNamedAndNothingIsCalledMissingForIt(JsonNode fault) {
+    Snapshot healthy = Recordings.of(fault.path("name").asText() + ".healthy");
+    for (String kind :
+        List.of("Service", "EndpointSlice", "ConfigMap", "Event", "ReplicaSet", "Deployment")) {
+      Diagnose.Output answer = Diagnosis.of(Recordings.denying(healthy, kind));
+      assertThat(answer.causes()).as(kind).isEmpty();
+      assertThat(answer.finding().en())
+          .contains(kind + " (denied)")
+          .doesNotContain("does not exist");
+    }
+  }
+}

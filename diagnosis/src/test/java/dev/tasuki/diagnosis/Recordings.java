@@ -1,0 +1,116 @@
+package dev.tasuki.diagnosis;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.LogLine;
+import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/** The cases of {@code faults/cases.yaml}, and the snapshots that real kubelets gave for them. */
+final class Recordings {
+  private static final Path FAULTS = Path.of("src/test/resources/faults");
+
+  private Recordings() {}
+
+  static List<JsonNode> cases() throws IOException {
+    return Fields.list(
+        Json.mapper()
+            .valueToTree(
+                new Load(LoadSettings.builder().build())
+                    .loadFromString(Files.readString(FAULTS.resolve("cases.yaml")))));
+  }
+
+  /** By name and state, such as {@code quota.broken}. */
+  static Snapshot of(String recording) {
+    try (InputStream in =
+        new GZIPInputStream(
+            Files.newInputStream(FAULTS.resolve("recorded/" + recording + ".json.gz")))) {
+      return Json.mapper().readValue(in, Snapshot.class);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static Snapshot about(Snapshot snapshot, String of) {
+    return new Snapshot(
+        snapshot.at(),
+        new Diagnose.Input(snapshot.asked().namespace(), of, snapshot.asked().recent()),
+        snapshot.objects(),
+        snapshot.logs(),
+        snapshot.answered(),
+        snapshot.unread());
+  }
+
+  /** With this text as the log of each container of pods whose name begins so. */
+  static Snapshot logging(Snapshot snapshot, String pods, String text) {
+    Map<String, List<LogLine>> logs = new HashMap<>(snapshot.logs());
+    logs.replaceAll(
+        (key, lines) ->
+            key.contains("/Pod/" + pods)
+                ? text.lines().map(line -> new LogLine(snapshot.at(), line)).toList()
+                : lines);
+    return new Snapshot(
+        snapshot.at(),
+        snapshot.asked(),
+        snapshot.objects(),
+        logs,
+        snapshot.answered(),
+        snapshot.unread());
+  }
+
+  /** With one more object that was read. */
+  static Snapshot with(Snapshot snapshot, String json) {
+    List<Resource> objects =
+        Stream.concat(Stream.of(Json.read(json, Resource.class)), snapshot.objects().stream())
+            .toList();
+    return new Snapshot(
+        snapshot.at(),
+        snapshot.asked(),
+        objects,
+        snapshot.logs(),
+        snapshot.answered(),
+        snapshot.unread());
+  }
+
+  /** As if reading this kind had been denied. */
+  static Snapshot denying(Snapshot snapshot, String kind) {
+    String key = snapshot.asked().namespace() + "/" + kind;
+    return new Snapshot(
+        snapshot.at(),
+        snapshot.asked(),
+        snapshot.objects().stream().filter(one -> !one.is(kind)).toList(),
+        snapshot.logs(),
+        snapshot.answered().stream()
+            .filter(one -> !one.startsWith(key + "/") && !one.equals(key))
+            .toList(),
+        List.of(new Unread(key, Unread.Why.DENIED, "")));
+  }
+
+  /** Kind, object and fix of each cause. */
+  static List<String> causes(Snapshot snapshot) {
+    return Diagnosis.of(snapshot).causes().stream()
+        .map(
+            cause ->
+                Json.convert(cause.kind(), String.class)
+                    + " "
+                    + cause.object()
+                    + " "
+                    + Json.convert(cause.fix().action(), String.class))
+        .toList();
+  }
+}
