@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.time.Instant;
 import java.util.Comparator;
@@ -43,12 +44,47 @@ final class PodSymptoms {
     return pods.stream()
         .filter(pod -> !PodFields.terminating(pod))
         .max(
-            Comparator.comparing((Pod pod) -> !PodFields.ready(pod) && !PodFields.finished(pod))
+            Comparator.comparing(PodSymptoms::fails)
                 .thenComparing(pod -> statuses(pod).anyMatch(PodSymptoms::stuck))
-                .thenComparing(pod -> time(ended(worstContainer(pod))))
-                .thenComparing(PodSymptoms::evicted))
+                .thenComparing(PodSymptoms::lastFailure)
+                .thenComparing(PodSymptoms::evicted)
+                .thenComparing(pod -> !PodFields.ready(pod) && !PodFields.finished(pod)))
         .map(PodSymptoms::of)
         .orElse(new Symptom("", "", "", false, "", "", "", 0, 0, 0, 0));
+  }
+
+  /** A replacement that is only starting does not outrank the pod that was evicted. */
+  private static boolean fails(Pod pod) {
+    boolean starting =
+        !pod.getStatus().getContainerStatuses().isEmpty()
+            && statuses(pod).allMatch(status -> waiting(status).isPresent() && !stuck(status));
+    return !PodFields.ready(pod) && !PodFields.finished(pod) && !starting;
+  }
+
+  private static Instant lastFailure(Pod pod) {
+    Instant ended = time(ended(worstContainer(pod)));
+    return evicted(pod) && ended.equals(Instant.EPOCH)
+        ? FlatFields.moment(pod.getMetadata().getCreationTimestamp())
+        : ended;
+  }
+
+  /** Between two restarts a kubelet reports the container as terminated for a long time. */
+  private static boolean crashLoops(ContainerStatus status) {
+    return FlatFields.number(status.getRestartCount()) > 0
+        && !Boolean.TRUE.equals(status.getReady())
+        && ended(status.getState()).isPresent();
+  }
+
+  /** What the pod's status, its scheduler or the container's last end says. */
+  private static String message(Pod pod, ContainerStateTerminated ended) {
+    return Stream.concat(
+            Stream.of(pod.getStatus().getMessage(), ended.getMessage()),
+            pod.getStatus().getConditions().stream()
+                .filter(condition -> "PodScheduled".equals(condition.getType()))
+                .map(PodCondition::getMessage))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse("");
   }
 
   private static ContainerStatus worstContainer(Pod pod) {
@@ -72,9 +108,11 @@ final class PodSymptoms {
             .orElseGet(ResourceRequirements::new);
     Optional<ContainerStateWaiting> waiting = waiting(status).filter(_ -> !evicted(pod));
     String reason =
-        Objects.requireNonNullElse(pod.getStatus().getReason(), pod.getStatus().getPhase());
-    String message = Objects.requireNonNullElse(pod.getStatus().getMessage(), "");
+        crashLoops(status) && !PodFields.finished(pod)
+            ? "CrashLoopBackOff"
+            : Objects.requireNonNullElse(pod.getStatus().getReason(), pod.getStatus().getPhase());
     ContainerStateTerminated ended = ended(status).orElseGet(ContainerStateTerminated::new);
+    String message = message(pod, ended);
     return new Symptom(
         pod.getMetadata().getName(),
         FlatFields.text(pod.getSpec().getNodeName(), FlatFields.NAME),
@@ -98,10 +136,11 @@ final class PodSymptoms {
   }
 
   private static boolean stuck(ContainerStatus status) {
-    return waiting(status)
-        .map(ContainerStateWaiting::getReason)
-        .filter(reason -> !STARTING.contains(reason))
-        .isPresent();
+    return crashLoops(status)
+        || waiting(status)
+            .map(ContainerStateWaiting::getReason)
+            .filter(reason -> !STARTING.contains(reason))
+            .isPresent();
   }
 
   private static Optional<ContainerStateWaiting> waiting(ContainerStatus status) {

@@ -1,22 +1,26 @@
 package dev.tasuki.activities.kubernetes.workload;
 
-import dev.tasuki.activities.kubernetes.view.FlatFields;
+import dev.tasuki.activities.kubernetes.view.CommandLines;
 import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.diagnosis.change.Difference;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Compares pod templates, and makes one of the other. */
 final class Templates {
   private static final String HASH_LABEL = "pod-template-hash";
-  private static final int SHOWN = 60;
+  private static final Pattern HIDDEN =
+      Pattern.compile(
+          "\\.(env|httpHeaders)\\.|(?i:annotations\\..*(token|passw|secret|credential|key))");
 
   private Templates() {}
 
@@ -76,45 +80,23 @@ final class Templates {
     return patch;
   }
 
-  /** What differs, for users; values of the environment are not told. */
+  /** What differs, for users. Of the environment only the names are told. */
   static List<Text> differences(SortedMap<String, Object> from, SortedMap<String, Object> to) {
-    List<Text> lines = new ArrayList<>();
-    differences("", from, to, lines);
-    return lines;
+    return Difference.between(Json.mapper().valueToTree(from), Json.mapper().valueToTree(to))
+        .stream()
+        .map(Templates::shown)
+        .toList();
   }
 
-  private static void differences(
-      String path, @Nullable Object from, @Nullable Object to, List<Text> lines) {
-    if (same(from, to)) {
-      return;
-    }
-    SortedMap<String, Object> before = named(from);
-    SortedMap<String, Object> after = named(to);
-    if (path.endsWith("env") || path.endsWith("envFrom")) {
-      lines.add(Text.of("template.differs", path));
-    } else if (before.isEmpty() || after.isEmpty()) {
-      lines.add(Text.join(": ", path, Text.join(" → ", shown(from), shown(to))));
-    } else {
-      for (String key : keys(before, after)) {
-        differences(
-            path.isEmpty() ? key : path + "." + key, before.get(key), after.get(key), lines);
-      }
-    }
-  }
-
-  /** A map as it is, and a list of things with names by these. */
-  private static SortedMap<String, Object> named(@Nullable Object tree) {
-    if (!(tree instanceof List<?> list)) {
-      return Tree.map(tree);
-    }
-    SortedMap<String, Object> named = new TreeMap<>();
-    for (Object one : list) {
-      String name = Tree.text(one, "name");
-      if (name.isEmpty() || named.put(name, one) != null) {
-        return new TreeMap<>();
-      }
-    }
-    return named;
+  private static Text shown(Difference one) {
+    boolean hidden = HIDDEN.matcher(one.path()).find();
+    UnaryOperator<String> mask =
+        value -> hidden && !value.isEmpty() ? "***" : CommandLines.masked(value);
+    Difference masked =
+        new Difference(one.path(), mask.apply(one.before()), mask.apply(one.after()));
+    return masked.before().equals(masked.after())
+        ? Text.of("template.differs", one.path())
+        : masked.text().oneLine();
   }
 
   private static SortedSet<String> keys(Map<String, Object> one, Map<String, Object> other) {
@@ -128,16 +110,5 @@ final class Templates {
       return one == null && other == null;
     }
     return Json.write(one).equals(Json.write(other));
-  }
-
-  private static Text shown(@Nullable Object value) {
-    return switch (value) {
-      case null -> Text.of("template.nothing");
-      case String text -> Text.literal(FlatFields.text(text, SHOWN));
-      // It may hold a container with its environment.
-      case Map<?, ?> map -> Text.of("template.fields", map.size());
-      case List<?> list -> Text.of("template.entries", list.size());
-      case Object other -> Text.literal(FlatFields.text(String.valueOf(other), SHOWN));
-    };
   }
 }

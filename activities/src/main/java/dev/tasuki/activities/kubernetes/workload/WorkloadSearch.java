@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the workload behind a pod, a node or an Application of Argo CD. */
 record WorkloadSearch(KubernetesClients clients, Attempt attempt) {
@@ -36,6 +37,7 @@ record WorkloadSearch(KubernetesClients clients, Attempt attempt) {
         switch (parts[0]) {
           case "Node" -> evictedFrom(namespace, parts[1]);
           case "Application" -> deployedBy(namespace, parts[1]);
+          case "Pod" -> Optional.of(podOrItsWorkload(namespace, parts[1]));
           case String kind -> Optional.of(object(kind, namespace, parts[1]).get());
         };
     return found
@@ -44,6 +46,29 @@ record WorkloadSearch(KubernetesClients clients, Attempt attempt) {
             () ->
                 new RunbookException(
                     RunbookError.TARGET_NOT_FOUND, Text.of("workload.not-found", of)));
+  }
+
+  /** The pod that an alert names has often been replaced. Its name begins with its owner's. */
+  private GenericKubernetesResource podOrItsWorkload(String namespace, String name) {
+    OneObject pod = object("Pod", namespace, name);
+    String owner = name.substring(0, Math.max(0, name.lastIndexOf('-')));
+    return pod.find()
+        .or(
+            () ->
+                Stream.of("ReplicaSet", "StatefulSet", "DaemonSet")
+                    .filter(
+                        kind ->
+                            !owner.isEmpty()
+                                && name.matches(
+                                    kind.equals("StatefulSet") ? ".*-[0-9]+" : ".*-[a-z0-9]{5}"))
+                    .flatMap(kind -> object(kind, namespace, owner).find().stream())
+                    .flatMap(
+                        found ->
+                            found.getKind().equals("ReplicaSet")
+                                ? owner(found).stream()
+                                : Stream.of(found))
+                    .findFirst())
+        .orElseGet(pod::get);
   }
 
   private Optional<GenericKubernetesResource> above(GenericKubernetesResource object) {
