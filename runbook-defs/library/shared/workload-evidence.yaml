@@ -16,7 +16,7 @@ steps:
             previous: true, lines: 500, since: 1d }
         keep:
           ends: >-
-            result.containers.map(c, c.text.trim()).filter(t, t != "")
+            result.containers.map(c, c.text.trim()).filter(t, t != "" && !t.startsWith("unable to retrieve container logs"))
             .map(t, t.substring(max([t.lastIndexOf("\n") + 1, size(t) - 160])))
         timeout: 30s
       - id: log

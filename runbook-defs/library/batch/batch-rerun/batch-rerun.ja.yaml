@@ -11,8 +11,6 @@ parameters.deleteRunning: 実行中ならハングとみなし、Job と Pod を
 parameters.within: 新しい Job にかけてよい時間
 well.message: ${params.job} は成功済みか、${steps.it.rerun} として再実行済みです。
 log.evidence: Job のログ
-ofCronJob.message: '${params.job} には CronJob がないため、作成元から作り直してください。ログの最終行: ${listed(steps.log.last.orValue(""), "なし")}'
-finding.message: '${params.job} は ${steps.it.job.created} に開始しました。失敗の理由: ${listed(steps.it.job.failure, "なし（実行中）")}。ログの最終行: ${listed(steps.log.last.orValue(""), "なし")}。実行すると ${vars.cronJob} をもう一度起動します。原因が解消したか、二重実行に害がないか、後続の Job が処理済みでないかを確認してください: ${listed(steps.it.later, "なし")}。'
 ended.message: ${params.job} はまだ実行中で、遅いだけかもしれません。ハングしている場合は deleteRunning=true を指定して再実行してください。
 again.gate: '${params.job} ${steps.it.job.failure == "" ? "（実行中）を削除し、" : "の"}代わりに ${vars.cronJob} をもう一度起動しますか？最初から実行され、書き込んだものは残ります。失敗していない後続の Job: ${listed(steps.it.later, "なし")}。'
 suspend.title: 同時実行を防ぐため CronJob を一時停止
@@ -26,3 +24,7 @@ succeeded.title: 新しい Job の成功を確認
 resume.title: CronJob を再開
 failedAgain.message: ${steps.it.rerun} も失敗しました。ログを読んで原因を解消してください。
 mended.message: ${steps.it.rerun} は成功しました。結果を確認してください。失敗した Job を削除するまで KubeJobFailed は発報し続けます。
+why.title: 原因を診断
+sameAgain.message: ${steps.why.finding.ja}
+ofCronJob.message: ${params.job} には CronJob がないため、作成元から作り直してください。${steps.why.finding.ja}
+finding.message: '${steps.why.finding.ja}開始は ${steps.it.job.created} です。後続の Job が処理済みでないか確認してください: ${listed(steps.it.later, "なし")}。'

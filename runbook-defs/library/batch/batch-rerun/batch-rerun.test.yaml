@@ -7,6 +7,7 @@ given:
       metadata: { uid: u1, creationTimestamp: "2026-01-05T02:00:00Z", ownerReferences: [{ kind: CronJob, name: bill }] }
       status: { conditions: [{ type: Failed, status: "True", reason: BackoffLimitExceeded }] }
     others: {}
+    why: { workload: Job/bill-1, finding: { en: "Job/bill-1 has failed (BackoffLimitExceeded)." }, causes: [{ kind: job-failed, fix: { action: rerun, namespace: shop, object: Job/bill-1 } }] }
     log: { containers: [{ text: "starting\nconnection refused\n" }] }
     schedule: {}
     stop: { gone: true }
@@ -16,7 +17,7 @@ cases:
   - name: diagnose says how it failed
     mode: diagnose
     responders: []
-    expect: { outcome: done, ran: [], message: "BackoffLimitExceeded. Last log line: connection refused" }
+    expect: { outcome: done, ran: [], message: "(BackoffLimitExceeded). It began at" }
   - name: the diagnosis of an alert ends if the Job is gone
     mode: diagnose
     requester: "alert:main"
@@ -66,3 +67,9 @@ cases:
   - name: an alert names the Job
     alert: { name: KubeJobFailed, labels: { cluster: prod-a, namespace: shop, job_name: bill-1 } }
     expect: { starts: { params: { job: bill-1 } } }
+  - name: no rerun is proposed after a memory kill
+    mode: diagnose
+    answers:
+      why: { workload: Job/bill-1, finding: { en: "OOMKilled" }, causes: [{ kind: memory-limit, fix: { action: manual } }] }
+    responders: []
+    expect: { outcome: handed-over, message: OOMKilled, ran: [] }

@@ -32,28 +32,30 @@ preflight:
   - id: well
     when: "!steps.it.open"
     finish: { outcome: no-action, message: "${params.job} has succeeded, or was run again as ${steps.it.rerun}." }
+  - id: why
+    title: Find the cause
+    action: kubernetes.diagnose
+    with: { namespace: "${params.namespace}", of: "Job/${params.job}" }
   - id: log
     action: kubernetes.logs
     with: { namespace: "${params.namespace}", selector: "batch.kubernetes.io/job-name=${params.job}", lines: 200, since: 7d }
-    keep:
-      last: >-
-        result.containers.map(c, c.text.trim()).filter(t, t != "")
-        .map(t, t.substring(max([size(t) - 200, t.lastIndexOf("\n") + 1])))[?0].orValue("")
+    keep: { cut: result.cut }
     evidence: The logs of the Job
     on-failure: continue                  # its pods may be gone
 
 decide:
   - id: ofCronJob
     assert: vars.cronJob != ""
-    message: '${params.job} has no CronJob, so recreate it from its source. Last log line: ${listed(steps.log.last.orValue(""), "none")}'
+    message: '${params.job} has no CronJob, so recreate it from its source. ${steps.why.finding.en}'
+  - id: sameAgain                         # such as a memory kill; execute once that is fixed
+    when: run.mode == "diagnose" && !steps.why.causes.exists(c, c.fix.action == "rerun" || c.kind == "job-running")
+    finish: { outcome: handed-over, message: "${steps.why.finding.en}" }
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${params.job} began at ${steps.it.job.created}. Its failure: ${listed(steps.it.job.failure, "none, it still runs")}. Last
-        log line: ${listed(steps.log.last.orValue(""), "none")}. It would run ${vars.cronJob} once more. Check whether the cause is
-        gone, whether running it twice is safe, and whether later Jobs did the work: ${listed(steps.it.later, "none")}.
+        ${steps.why.finding.en} It began at ${steps.it.job.created}. Check whether later Jobs did the work: ${listed(steps.it.later, "none")}.
   - id: ended
     assert: steps.it.job.failure != "" || params.deleteRunning
     message: ${params.job} still runs, and may only be slow. If it hangs, start again with deleteRunning=true.

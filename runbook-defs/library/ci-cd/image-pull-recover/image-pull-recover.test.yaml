@@ -15,7 +15,7 @@ given:
         - metadata: { name: api-0 }
           spec: { containers: [{ name: api, image: "r.example/api:1.6" }] }
           status: { containerStatuses: [{ name: api, ready: true, imageID: "r.example/api@sha256:bb" }] }
-    events: { events: [{ message: "Failed to pull image: not found" }] }
+    why: { workload: Deployment/api, causes: [{ kind: image-missing, workload: Deployment/api, fix: { action: manual } }] }
     before: { containers: [{ name: api, image: "r.example/api:1.7" }] }
     ready: { done: true, available: 2 }
 cases:
@@ -30,16 +30,19 @@ cases:
     responders: [{ at: pin, by: hanako, approve: true }, { at: healthy/ready, by: taro, choose: undo, reason: no help }]
     expect: { undone: [pin], inputs: { pin/undo/unpin: { toRevision: 4 } } }
   - name: a refusal of the registry is handed over
-    answers: { events: { events: [{ message: "Failed to pull image: 403 Forbidden" }] } }
-    expect: { outcome: handed-over, ran: [], message: 403 Forbidden }
+    answers:
+      why: { workload: Deployment/api, finding: { en: "403 Forbidden" }, causes: [{ kind: image-denied, workload: Deployment/api, fix: { action: manual } }] }
+    expect: { outcome: handed-over, message: 403 Forbidden, ran: [] }
   - name: a new release goes to its rollback
     answers:
+      why: { workload: Deployment/api, finding: { en: "The new revision 5" }, causes: [{ kind: image-missing, workload: Deployment/api, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
       pods: {}
       app: { workload: Deployment/api, olderReady: 2, release: { revision: 5, previous: 4 }, fault: { status: ErrImagePull } }
     expect: { outcome: handed-over, ran: [], message: new revision 5 }
-  - name: another fault is not this runbook's
-    answers: { app: { fault: { status: CrashLoopBackOff } } }
-    expect: { outcome: no-action, ran: [] }
+  - name: another cause is handed over
+    answers:
+      why: { workload: Deployment/api, finding: { en: "It crashes" }, causes: [{ kind: crash, workload: Deployment/api, fix: { action: manual } }] }
+    expect: { outcome: handed-over, message: crashes, ran: [] }
   - name: the image is pushed before approval
     answers: { workload-fails/latest: [{ failing: 1 }, {}] }
     responders: [{ at: pin, by: hanako, approve: true }]
@@ -51,3 +54,7 @@ cases:
   - name: a container that waits for its image proposes it
     alert: { name: KubeContainerWaiting, labels: { cluster: prod-a, namespace: shop, pod: api-2, reason: ImagePullBackOff } }
     expect: { starts: { params: { workload: Pod/api-2 } } }
+  - name: an alerted pod that is gone with its workload ends the run
+    answers:
+      why: { finding: { en: Pod/api-1 does not exist } }
+    expect: { outcome: no-action, message: does not exist, ran: [] }

@@ -35,11 +35,18 @@ triggers:
     start: propose
 
 preflight:
+  - id: why
+    title: Find the cause
+    action: kubernetes.diagnose
+    with: { namespace: "${params.namespace}", of: "${params.workload}" }
+  - id: well                              # never while pods are missing
+    when: size(steps.why.causes) == 0
+    finish: { outcome: no-action, message: "${steps.why.finding.en}" }
   - { id: app, action: kubernetes.workload, with: { namespace: "${params.namespace}", of: "${params.workload}" } }
-  - set: { name: steps.app.workload, fault: steps.app.fault, release: steps.app.release }
-  - id: well
-    when: '!(vars.fault.status in ["ImagePullBackOff", "ErrImagePull", "InvalidImageName"])'
-    finish: { outcome: no-action, message: "No pod of ${vars.name} waits for an image." }
+  - set: { name: steps.app.workload, fault: steps.app.fault, release: steps.app.release, cause: "steps.why.causes[0]" }
+  - id: other
+    when: '!vars.cause.kind.startsWith("image-") || vars.cause.workload != vars.name'
+    finish: { outcome: handed-over, message: "${steps.why.finding.en}" }
   - id: pods
     action: kubernetes.list
     with: { apiVersion: v1, kind: Pod, namespace: "${params.namespace}", selector: "${steps.app.selector}" }
@@ -51,24 +58,18 @@ preflight:
         distinct(flatten(result.items.map(p, p.?status.?containerStatuses.orValue([])
         .filter(s, s.name == vars.fault.container && s.ready == true && s.?imageID.orValue("").contains("@sha256:"))
         .map(s, [string(p.spec.containers.filter(c, c.name == s.name)[0].image), string(s.imageID)]))))
-  - id: events
-    action: kubernetes.events
-    with: { namespace: "${params.namespace}", kind: Pod, name: "${vars.fault.pod}", warnings: true }
-    keep: { why: 'result.events.map(e, e.message).filter(m, m.startsWith("Failed to pull"))[?0].orValue(vars.fault.message)' }
 
 decide:
   - set:                                  # the digests under which pods run this very tag
       digests: distinct(steps.pods.running.filter(r, r[0] == steps.pods.wanted).map(r, r[1].split("@")[1]))
-      gone: steps.events.why.matches("(?i)not ?found|manifest unknown") && !steps.pods.wanted.contains("@")
+      gone: vars.cause.kind == "image-missing" && !steps.pods.wanted.contains("@")
   - set:
       image: 'params.image.orValue(vars.gone && size(vars.digests) == 1 ? steps.pods.wanted + "@" + vars.digests[0] : "")'
   - id: newRelease
-    when: vars.image == "" && vars.release.previous > 0 && steps.app.olderReady > 0
+    when: vars.image == "" && vars.cause.fix.action == "roll-back"
     finish:
       outcome: handed-over
-      message: >-
-        The new revision ${vars.release.revision} of ${vars.name} cannot be pulled, and the old pods still serve:
-        ${steps.events.why}. Push the image, or roll back.
+      message: ${steps.why.finding.en}
       next: release-rollback
       with: { namespace: "${params.namespace}", workload: "${vars.name}" }
   - id: byHand
@@ -78,16 +79,13 @@ decide:
     finish:
       outcome: handed-over
       message: >-
-        ${vars.fault.pod} cannot pull its image: ${steps.events.why}. An image to set where the workload is defined:
-        ${listed(vars.image, "none is known")}. For 401 or 403, check the node's role and the pull secret; for a timeout,
-        NAT and the VPC endpoints of ECR and S3; for "no match for platform", the node's architecture. For a rate limit,
-        copy it to ECR and specify "image". Do not restart pods that run.
+        ${steps.why.finding.en} An image to set where the workload is defined: ${listed(vars.image, "none is known")}.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${vars.name} cannot pull its image: ${steps.events.why}. It would set ${vars.image}. Check who removed the tag,
+        ${steps.why.finding.en} It would set ${vars.image}. Check who removed the tag,
         and the lifecycle policy of the repository, which may have deleted the digest too.
 
 protect:

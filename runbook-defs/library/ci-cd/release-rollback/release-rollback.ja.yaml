@@ -30,15 +30,14 @@ known.message: >-
   の戻し先を決められません。リビジョンが残っていないか一度も稼働していない、または直前の変更が切り戻しか同期の失敗です。
   Argo CD 管理下では argoId、それ以外では toRevision で指定してください。
 old.message: ${vars.name} の最後のリリースは ${vars.at} で、原因とは考えにくいです。Pod を確認してください。
-finding.message: >-
-  ${vars.name} のリリース ${vars.from} は ${vars.at} にデプロイされました。異常な Pod は
-  ${steps.app.failing == 0 ? "なく" : string(steps.app.failing) + " 個（" + steps.app.fault.status + "）"}、利用可能は ${steps.app.desired} 個中 ${steps.app.available} 個です。実行すると
-  ${vars.to} に切り戻します。データ移行の有無と変更点を確認してください:
-  ${listed(vars.release.differences.join("; "), "Pod テンプレートの差分なし")}
-back.gate: ${vars.name} をリビジョン ${vars.from}（${vars.at} にデプロイ）から ${vars.to} に切り戻しますか？
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
 rolledBack.message: >-
   ${vars.name} はリリース ${vars.to} で正常です。問題のリリースを Git で revert してください。 Argo CD
   の自動同期を停止した場合、再開はその後です。先に再開すると再びデプロイされます。
 back.title: ワークロードを切り戻し
 unchecked.message: ${vars.name} はリリース ${vars.to} で動いていますが、バーンレートは未確認です。手作業で確認し、次の同期より前に Git で revert してください。
+why.title: 原因を診断
+notBlamed.message: ${steps.why.finding.ja}${vars.name} の現在のリリースが原因だと示す根拠はありません。リリースが原因と判断できる場合は、このランブックを実行してください。
+finding.message: ${steps.why.finding.ja}${vars.name} のリリース ${vars.from} は ${vars.at} にデプロイされました。実行すると ${vars.to} に切り戻します。データ移行の有無を確認してください。
+back.gate: >-
+  ${vars.name} をリビジョン ${vars.from}（${vars.at} にデプロイ）から ${vars.to} に切り戻しますか？${vars.blamed ? "" : "診断では、このリリースと障害の関連は確認されていません。"}

@@ -3,6 +3,7 @@ given:
   target: { name: prod-a, region: ap-northeast-1 }
   params: { namespace: shop, workload: Deployment/api, onlyIfStuck: true, steady: 5s }
   answers:
+    why: { workload: Deployment/api, causes: [{ kind: release, fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }] }
     app:
       { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
         fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -27,7 +28,7 @@ cases:
 
   - name: diagnose names the revision to go back to
     mode: diagnose
-    expect: { outcome: done, message: "It would roll back to 40", ran: [] }
+    expect: { outcome: done, message: "would roll back to 40", ran: [] }
 
   - name: Argo CD goes back past a repeated sync, and the burn rate falls
     params: { burnRate: "slo:burn_rate" }
@@ -185,6 +186,7 @@ cases:
 
   - name: an old release is not suspected
     answers:
+      why: { workload: Deployment/api, causes: [{ kind: crash, fix: { action: restart, namespace: shop, object: Deployment/api } }] }
       app:
         { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -216,3 +218,16 @@ cases:
       app: { namespace: blog, workload: Deployment/web, release: { revision: 41, previous: 40, at: now-20m } }
     responders: [{ at: back, by: hanako, approve: true }]
     expect: { outcome: done, inputs: { back/deployment: { namespace: blog, name: web } } }
+
+  - name: a release is not blamed for being recent
+    mode: diagnose
+    answers:
+      why: { workload: Deployment/api }
+    expect: { outcome: handed-over, message: No evidence ties, ran: [] }
+
+  - name: a first revision without pods gets its cause, not a refusal
+    mode: diagnose
+    answers:
+      app: { workload: Deployment/api, desired: 1, release: { revision: 1 } }
+      why: { workload: Deployment/api, finding: { en: "ResourceQuota/budget refuses" }, causes: [{ kind: quota, fix: { action: manual } }] }
+    expect: { outcome: handed-over, message: ResourceQuota/budget, ran: [] }

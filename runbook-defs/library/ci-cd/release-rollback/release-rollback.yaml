@@ -58,6 +58,10 @@ preflight:
       release: steps.app.release
       byArgo: steps.app.managedBy.tool == "argocd"
       argoIn: 'steps.app.managedBy.namespace != "" ? steps.app.managedBy.namespace : params.argoNamespace'
+  - id: why
+    title: Find the cause
+    action: kubernetes.diagnose
+    with: { namespace: "${vars.space}", of: "${vars.name}", recent: "${params.recent}" }
   - id: history
     when: vars.byArgo
     run: argocd-history
@@ -73,17 +77,18 @@ decide:
       from: steps.history.present.orValue(vars.release.revision)
       to: "vars.byArgo ? params.argoId.orValue(size(vars.release.passedOver) > 0 ? -1 : steps.history.previous.orValue(-1)) : vars.release.previous"
       at: steps.history.at.orValue(vars.release.at)
+      blamed: steps.why.causes.exists(c, c.fix.action == "roll-back" && c.fix.object == vars.name && c.fix.namespace == vars.space)
       named: params.toRevision > 0 || params.argoId.hasValue()
   - id: well
     when: params.onlyIfStuck && steps.app.done
     finish: { outcome: no-action, message: "${vars.name} has rolled out after all." }
+  - id: notBlamed                         # being recent is no evidence
+    when: run.mode == "diagnose" && !vars.blamed && !vars.named
+    finish: { outcome: handed-over, message: '${steps.why.finding.en} No evidence ties a failure to the present release of ${vars.name}. If you know better, execute this runbook.' }
   - id: elsewhere
     when: steps.app.managedBy.tool in ["flux", "controller"]
-    finish:
-      outcome: handed-over
-      message: >-
-        ${steps.app.managedBy.tool} ${steps.app.managedBy.name} would undo a rollback of ${vars.name}.
-        Revert the release of ${vars.at} there: ${listed(vars.release.differences.join("; "), "nothing in the pod template")}
+    finish: { outcome: handed-over, message: '${steps.app.managedBy.tool} ${steps.app.managedBy.name} would undo a rollback of ${vars.name}.
+              Revert the release of ${vars.at} there: ${listed(vars.release.differences.join("; "), "nothing in the pod template")}' }
   - id: known
     assert: >-
       vars.byArgo ? vars.to >= 0 && vars.named == params.argoId.hasValue() : vars.to > 0 && !params.argoId.hasValue()
@@ -91,7 +96,7 @@ decide:
       It is not clear which revision to roll ${vars.name} back to: that revision is not kept or never worked, or the last change was a
       rollback or a failed sync. Specify it with argoId under Argo CD, and with toRevision otherwise.
   - id: old
-    when: "!vars.named && vars.at + params.recent < now"
+    when: "!vars.named && !vars.blamed && vars.at + params.recent < now"
     finish:
       outcome: handed-over
       message: The last release of ${vars.name} was at ${vars.at}, too long ago to suspect it. Check its pods.
@@ -102,13 +107,8 @@ decide:
     with: { images: "${vars.release.previousImages}", forwardOnly: "${vars.release.forwardOnly}" }
   - id: finding
     when: run.mode == "diagnose"
-    finish:
-      outcome: done
-      message: >-
-        Release ${vars.from} of ${vars.name} was deployed at ${vars.at}. ${steps.app.available} of ${counted(steps.app.desired, "pod")} are
-        available, and ${steps.app.failing == 0 ? "none fails" : string(steps.app.failing) + " fail (" + steps.app.fault.status + ")"}. It
-        would roll back to ${vars.to}. Check whether it migrated data, and what changed: ${listed(vars.release.differences.join("; "),
-        "nothing in the pod template")}
+    finish: { outcome: done, message: '${steps.why.finding.en} Release ${vars.from} of ${vars.name} was deployed at ${vars.at}. This run would roll back to ${vars.to};
+              check whether it migrated data.' }
 
 act:
   - lock: workload/${vars.space}/${vars.name}
@@ -124,7 +124,8 @@ act:
           - id: back
             title: Roll the workload back
             when: "!vars.byArgo"
-            gate: Roll ${vars.name} back from revision ${vars.from}, deployed at ${vars.at}, to ${vars.to}?
+            gate: >-
+              Roll ${vars.name} back from revision ${vars.from}, deployed at ${vars.at}, to ${vars.to}?${vars.blamed ? "" : " The diagnosis ties no failure to it."}
             run: workload-roll-back
             with: { namespace: "${vars.space}", workload: "${vars.name}", from: "${vars.from}", to: "${vars.to}",
                     trial: '${params.steady < duration("1m") ? params.steady : duration("1m")}' }
@@ -143,8 +144,5 @@ verify:
     finish: { outcome: handed-over,
               message: "${vars.name} runs release ${vars.to}, but its burn rate was NOT checked. Check it, and revert in Git before any sync." }
   - id: rolledBack
-    finish:
-      outcome: done
-      message: >-
-        ${vars.name} is healthy on release ${vars.to}. Revert the bad release in Git. If Argo CD's auto-sync
-        was paused, switch it on only after that: before, it would deploy the bad release again.
+    finish: { outcome: done, message: '${vars.name} is healthy on release ${vars.to}. Revert the bad release in Git. If Argo CD''s auto-sync
+              was paused, switch it on only after that: before, it would deploy the bad release again.' }

@@ -3,6 +3,7 @@ given:
   target: { name: prod-a, region: ap-northeast-1 }
   params: { namespace: shop, workload: Pod/api-1, steady: 5s }
   answers:
+    why: { workload: Deployment/api, finding: { en: "A fix would roll back to revision 40." }, causes: [{ kind: release, fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }] }
     app:
       { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
         fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -32,16 +33,14 @@ cases:
     mode: diagnose
     expect:
       outcome: done
-      message: "exit 1, last log line \"panic: no DATABASE_URL\". It would roll back to revision 40"
+      message: would roll back to revision 40
       ran: []
 
-  - name: diagnose does not blame a release if older pods fail too
+  - name: a recent release that the diagnosis does not blame is not rolled back
     mode: diagnose
     answers:
-      app:
-        { workload: Deployment/api, desired: 3, failing: 1, olderFailing: 1, release: { revision: 41, previous: 40,
-          at: now-20m }, fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
-    expect: { outcome: done, message: "It would restart them", ran: [] }
+      why: { workload: Deployment/api, finding: { en: "A fix would restart" }, causes: [{ kind: crash, fix: { action: restart, namespace: shop, object: Deployment/api } }] }
+    expect: { outcome: done, message: would restart, ran: [] }
 
   - name: a bad release is rolled back
     answers:
@@ -71,6 +70,7 @@ cases:
 
   - name: the pod that blocks a StatefulSet is deleted, and an undo brings the revision back
     answers:
+      why: { workload: StatefulSet/api, causes: [{ kind: release, fix: { action: roll-back, namespace: shop, object: StatefulSet/api, toRevision: 40 } }] }
       app:
         { workload: StatefulSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -88,6 +88,7 @@ cases:
 
   - name: an undo gives a DaemonSet its revision from before the run
     answers:
+      why: { workload: DaemonSet/api, causes: [{ kind: release, fix: { action: roll-back, namespace: shop, object: DaemonSet/api, toRevision: 40 } }] }
       app:
         { workload: DaemonSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -103,6 +104,7 @@ cases:
 
   - name: a Deployment without a new release is restarted
     answers:
+      why: { workload: Deployment/api, causes: [{ kind: crash, fix: { action: restart, namespace: shop, object: Deployment/api } }] }
       app:
         { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -112,6 +114,7 @@ cases:
 
   - name: a StatefulSet without a new release is restarted
     answers:
+      why: { workload: StatefulSet/api, causes: [{ kind: crash, fix: { action: restart, namespace: shop, object: StatefulSet/api } }] }
       app:
         { workload: StatefulSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -121,6 +124,7 @@ cases:
 
   - name: a DaemonSet without a new release is restarted
     answers:
+      why: { workload: DaemonSet/api, causes: [{ kind: crash, fix: { action: restart, namespace: shop, object: DaemonSet/api } }] }
       app:
         { workload: DaemonSet/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
@@ -143,24 +147,20 @@ cases:
       - { at: back, by: hanako, approve: true }
     expect: { outcome: no-action, message: "fails any more", ran: [] }
 
-  - name: nothing crashes
+  - name: without a cause nothing is done
     answers:
-      app: { workload: Deployment/api, available: 3, desired: 3 }
-    expect: { outcome: no-action, message: "3 of 3", ran: [] }
+      why: { workload: Deployment/api, finding: { en: No cause was found } }
+    expect: { outcome: no-action, message: No cause was found, ran: [] }
 
   - name: lack of memory goes to its runbook
     answers:
-      app:
-        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
-          fault: { pod: api-1, ended: OOMKilled, exitCode: 137, memoryLimitBytes: 268435456 } }
-    expect: { outcome: handed-over, message: "exit 137, limit 256Mi", ran: [] }
+      why: { workload: Deployment/api, finding: { en: "memory limit 256Mi" }, causes: [{ kind: memory-limit, fix: { action: raise-memory, namespace: shop, object: Deployment/api } }] }
+    expect: { outcome: handed-over, message: limit 256Mi, ran: [] }
 
-  - name: a fault of one node is handed over
+  - name: a node that is down goes to its runbook
     answers:
-      app:
-        { workload: Deployment/api, desired: 3, failing: 1, onlyNode: n1, release: { revision: 41, previous: 40,
-          at: now-20m }, fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
-    expect: { outcome: handed-over, message: "only on n1", ran: [] }
+      why: { workload: Deployment/api, finding: { en: "Node/n1 has not been Ready" }, causes: [{ kind: node-down, object: Node/n1, fix: { action: manual } }] }
+    expect: { outcome: handed-over, message: Node/n1, ran: [] }
 
   - name: a release by Argo CD goes to release-rollback
     answers:
@@ -168,34 +168,31 @@ cases:
         { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: argocd, name: shop },
           release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
-    expect: { outcome: handed-over, message: "through argocd shop", ran: [] }
+    expect: { outcome: handed-over, message: "roll back to revision 40", ran: [] }
 
   - name: a missing Secret is handed over
     answers:
-      app:
-        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
-          fault: { pod: api-1, status: CreateContainerConfigError, message: secret db not found } }
-    expect: { outcome: handed-over, message: "secret db not found", ran: [] }
+      why: { workload: Deployment/api, finding: { en: "Secret/db is missing" }, causes: [{ kind: config-missing, fix: { action: manual } }] }
+    expect: { outcome: handed-over, message: Secret/db, ran: [] }
 
-  - name: a failing probe is handed over
+  - name: the release of another workload is not rolled back here
     answers:
-      app:
-        { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-3d },
-          fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
-      events: { events: [{ message: Container api failed liveness probe }] }
-    expect: { outcome: handed-over, message: "probe kills api-1", ran: [] }
+      why: { workload: Deployment/api, finding: { en: "Deployment/db crashes" }, causes: [{ kind: release, object: Deployment/db, fix: { action: roll-back, namespace: shop, object: Deployment/db, toRevision: 40 } }] }
+    expect: { outcome: handed-over, message: Deployment/db, ran: [] }
 
   - name: a single pod is handed over
     answers:
+      why: { workload: Pod/api, finding: { en: "Pod/api crashes" }, causes: [{ kind: crash, fix: { action: manual } }] }
       app:
         { workload: Pod/api, desired: 3, failing: 1, release: { revision: 0 },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
-    expect: { outcome: handed-over, message: "belongs to no Deployment", ran: [] }
+    expect: { outcome: handed-over, message: "Pod/api crashes", ran: [] }
 
-  - name: a pod that runs and is not Ready is not restarted
+  - name: pods that admission refuses are never called no-action
     answers:
-      app: { workload: Deployment/api, desired: 3, failing: 1, fault: { pod: api-1, status: Running } }
-    expect: { outcome: handed-over, message: "keeps it from being Ready", ran: [] }
+      app: { workload: Deployment/api, desired: 1 }
+      why: { workload: Deployment/api, finding: { en: "violates PodSecurity" }, causes: [{ kind: pod-security, fix: { action: manual } }] }
+    expect: { outcome: handed-over, message: PodSecurity, ran: [] }
 
   - name: the alert names a StatefulSet
     alert: { name: KubeStatefulSetReplicasMismatch, labels: { cluster: prod-a, namespace: shop, statefulset: db } }
@@ -238,3 +235,8 @@ cases:
     params: { setting: api/POOL, value: "20" }
     answers: { was: { metadata: { labels: { kustomize.toolkit.fluxcd.io/name: shop } } } }
     expect: { outcome: handed-over, message: Revert it in Git, ran: [] }
+
+  - name: an alerted pod that is gone with its workload ends the run
+    answers:
+      why: { finding: { en: Pod/api-1 does not exist } }
+    expect: { outcome: no-action, message: does not exist, ran: [] }

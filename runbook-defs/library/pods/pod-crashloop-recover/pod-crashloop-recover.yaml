@@ -5,8 +5,8 @@ owner: "@platform-sre"
 summary: >-
   Finds out why the pods of a workload crash, and saves their logs as evidence. If a new release is the cause, it rolls
   back; if it finds no cause, it restarts the failing pods. With "setting" it first restores a ConfigMap value. Each change
-  needs approval. Out-of-memory failures and GitOps releases are handed over to their own runbooks. A missing ConfigMap,
-  Secret or image, a failing probe and a bad node need manual work. It does not probe the workload's dependencies. If
+  needs approval. Out-of-memory failures and GitOps releases are handed over to their own runbooks. Any other cause, in
+  the workload, its node or what it calls, is named with its fix and handed over. If
   the pods still fail afterwards, the change stays and the run is held.
 symptoms: [CrashLoopBackOff, pods keep restarting, pod is not Ready, container exits at its start]
 target: cluster
@@ -37,81 +37,63 @@ triggers:
     start: propose
 
 preflight:
+  - id: why
+    title: Find the cause
+    action: kubernetes.diagnose
+    with: { namespace: "${params.namespace}", of: "${params.workload}", recent: "${params.recent}" }
+  - id: well                              # never while pods are missing
+    when: size(steps.why.causes) == 0
+    finish: { outcome: no-action, message: "${steps.why.finding.en}" }
   - id: app
     title: Read the workload, its pods and its releases
     action: kubernetes.workload
     with: { namespace: "${params.namespace}", of: "${params.workload}" }
-  - set: { name: steps.app.workload, fault: steps.app.fault, release: steps.app.release }
-  - id: well
-    when: steps.app.failing == 0 && steps.app.lastRestart + duration("10m") < now
-    finish: { outcome: no-action, message: "No pod of ${vars.name} crashes; ${steps.app.available} of ${steps.app.desired} are available." }
+  - set: { name: steps.app.workload, fault: steps.app.fault, release: steps.app.release, cause: "steps.why.causes[0]" }
   - id: proof
     title: Save logs, manifest and events as evidence
+    when: vars.fault.pod != ""
     run: workload-evidence
     with: { namespace: "${params.namespace}", pod: "${vars.fault.pod}", container: "${vars.fault.container}" }
   - { id: around, run: preflight }
 
 decide:
-  - set:                                  # the release is new, and no pod of an earlier one fails
-      badRelease: params.setting == "" && vars.release.previous > 0 && vars.release.at + params.recent > now && steps.app.olderFailing == 0
+  - set:                                  # the proposed fix, if it is one of this workload
+      fix: 'vars.cause.fix.object == vars.name && vars.cause.fix.namespace == params.namespace ? vars.cause.fix.action : ""'
+  - set: { badRelease: 'params.setting == "" && vars.fix == "roll-back" && vars.cause.fix.toRevision == vars.release.previous' }
   - id: memory
-    when: params.setting == "" && vars.fault.ended == "OOMKilled"
+    when: params.setting == "" && (vars.fix == "raise-memory" || vars.cause.kind == "evicted")
     finish:
       outcome: handed-over
-      message: >-
-        ${vars.name} runs out of memory: exit ${vars.fault.exitCode}, limit ${vars.fault.memoryLimitBytes / 1048576}Mi,
-        revision ${vars.release.revision} deployed at ${vars.release.at}. If that is new, consider release-rollback.
+      message: ${steps.why.finding.en}
       next: pod-oom-eviction-recover
       with: { namespace: "${params.namespace}", workload: "${vars.name}" }
-  - id: oneNode
-    when: steps.app.onlyNode != ""
-    finish: { outcome: handed-over, message: "${vars.name} fails only on ${steps.app.onlyNode}. Check that node." }
+  - id: node
+    when: vars.cause.kind == "node-down" && vars.cause.object.startsWith("Node/")
+    finish:
+      outcome: handed-over
+      message: ${steps.why.finding.en}
+      next: node-replace
+      with: { node: '${vars.cause.object.split("/")[1]}' }
   - id: gitOps                            # the tool would bring the release back at once
     when: vars.badRelease && steps.app.managedBy.tool in ["argocd", "flux", "controller"]
     finish:
       outcome: handed-over
-      message: >-
-        The new revision ${vars.release.revision} of ${vars.name} fails: ${vars.fault.status}, exit ${vars.fault.exitCode}.
-        It has to be rolled back through ${steps.app.managedBy.tool} ${steps.app.managedBy.name}.
+      message: ${steps.why.finding.en}
       next: release-rollback
       with: { namespace: "${params.namespace}", workload: "${vars.name}", recent: "${params.recent}" }
-  - id: noStart
-    when: vars.fault.status == "Pending" || !vars.badRelease && params.setting == "" && vars.fault.status.matches("Creat|Image|Initializing")
-    finish:
-      outcome: handed-over
-      message: >-
-        ${vars.fault.pod} cannot start: ${vars.fault.status} ${vars.fault.message}. A restart would not help. Check its events,
-        and bring back the missing ConfigMap, Secret, image, volume or node. For a missing key specify "setting".
-  - id: killed
-    when: '!vars.badRelease && params.setting == "" && (steps.proof.killedByProbe || vars.fault.status == "Running" && vars.fault.restarts == 0)'
-    finish: { outcome: handed-over, message: "A probe kills ${vars.fault.pod}, or keeps it from being Ready. Check its timeout, and what it calls." }
-  - id: single
-    when: vars.name.startsWith("Pod/")
-    finish:
-      outcome: handed-over
-      message: >-
-        ${vars.name} fails with exit ${vars.fault.exitCode}, ${steps.proof.logInWords.en}. It belongs to no Deployment,
-        StatefulSet or DaemonSet. Check what started it.
+  - id: byHand
+    when: vars.name.startsWith("Pod/") || vars.fault.pod == "" || params.setting == "" && !vars.badRelease && vars.fix != "restart"
+    finish: { outcome: handed-over, message: "${steps.why.finding.en}" }
   - id: checks
     when: vars.badRelease
     run: release-checks
     with: { images: "${vars.release.previousImages}", forwardOnly: "${vars.release.forwardOnly}" }
-  - id: findingRelease
-    when: run.mode == "diagnose" && vars.badRelease
-    finish:
-      outcome: done
-      message: >-
-        The new revision ${vars.release.revision} of ${vars.name} fails since the deployment at ${vars.release.at}: ${vars.fault.status},
-        exit ${vars.fault.exitCode}, ${steps.proof.logInWords.en}. It would roll back to revision ${vars.release.previous}. Check what
-        changed: ${listed(vars.release.differences.join("; "), "nothing that Tasuki may show")}
   - id: finding
     when: run.mode == "diagnose" && params.setting == ""
     finish:
       outcome: done
       message: >-
-        ${steps.app.failing} of ${counted(steps.app.desired, "pod")} of ${vars.name} fail, and no new release explains it: exit
-        ${vars.fault.exitCode}, ${steps.proof.logInWords.en}. It would restart them. First check their dependencies and changed ConfigMaps
-        ("setting" restores a value). Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.
+        ${steps.why.finding.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.
 
 act:
   - lock: workload/${params.namespace}/${vars.name}

@@ -22,18 +22,8 @@ find.title: ワークロード、Pod、リリース履歴を確認
 nothing.message: ${params.workload} は存在しないか、Evicted の Pod がありません。kubectl describe と kubectl top で確認してください。
 readable.message: >-
   ${params.workload} を読み取れません${failure.find == "denied" ? "（アクセスが拒否されました）" : ""}。
-other.message: ${vars.app.workload} の直近の異常は、Eviction でも 1 時間以内の OOMKilled でもありません。
 proof.title: ログ、マニフェスト、イベントを保全
-byHand.message: >-
-  ${vars.fault.pod} のコンテナ ${vars.fault.container}: ${vars.fault.status} ${vars.fault.ended}、
-  ${vars.oldMi == 0 ? "上限なし。確認するノード: " + vars.fault.node : "上限 " + string(vars.oldMi) + "Mi"}。リソースは管理元で変更してください。単独の Pod、init コンテナ、ロールアウト途中、Flux
-  や Operator の管理下（inPlace を除く）では Tasuki は変更しません。${vars.owner.name}
 usual.title: この Pod 1 個のメモリ使用量を確認（最長 7 日間）
-finding.message: >-
-  ${vars.app.workload} のコンテナ ${vars.fault.container} はメモリ上限 ${vars.oldMi}Mi
-  で強制終了されています。終了コード ${vars.fault.exitCode}、再起動 ${vars.fault.restarts} 回、この Pod の使用量の p99 は
-  ${listed(steps.usual.mi.orValue(""), "未計測")}、最後のリリースは ${vars.app.release.at} です。実行すると上限を ${vars.newMi}Mi
-  に上げます。メモリのグラフを確認してください。増え続けていればリークで、これは一次対応にすぎません。
 raise.gate: ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されています。上限を ${vars.newMi}Mi に上げ、Pod を入れ替えますか？上限と同じ値の request も同様に上げます。Argo CD 管理下では自動同期を停止し、停止したままにします。
 pause.title: Argo CD の自動同期を停止
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
@@ -42,3 +32,14 @@ raised.message: >-
   で正常です。次のデプロイで戻らないよう、マニフェストに反映してください。 Argo CD
   の自動同期を停止した場合は、その後に再開してください。
 raise.title: メモリの上限を引き上げ
+why.title: 原因を診断
+well.message: ${steps.why.finding.ja}
+pressed.message: ${steps.why.finding.ja}
+other.message: ${steps.why.finding.ja}
+findingEvicted.message: ${steps.why.finding.ja}
+byHand.message: >-
+  ${steps.why.finding.ja}リソースは管理元で変更してください。単独の Pod、init コンテナ、ロールアウト途中、Flux
+  や Operator の管理下（inPlace を除く）では Tasuki は変更しません。${vars.owner.name}
+finding.message: >-
+  ${steps.why.finding.ja}この Pod の使用量の p99 は ${listed(steps.usual.mi.orValue(""), "未計測")} です。${vars.cause.fix.after == string(vars.newMi) + "Mi"
+  ? "" : "実行すると上限を " + string(vars.newMi) + "Mi に上げます。"}

@@ -3,6 +3,7 @@ given:
   target: { name: prod-a, region: ap-northeast-1 }
   params: { namespace: shop, workload: Deployment/api, steady: 5s }
   answers:
+    why: { workload: Deployment/api, finding: { en: "It is killed at its memory limit 256Mi." }, causes: [{ kind: memory-limit, workload: Deployment/api, container: api, fix: { action: raise-memory, namespace: shop, object: Deployment/api } }] }
     find:
       { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
         release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
@@ -29,7 +30,7 @@ cases:
     mode: diagnose
     answers:
       usual: { error: invalid }
-    expect: { outcome: done, message: "memory limit 256Mi: exit 137", ran: [] }
+    expect: { outcome: done, message: "memory limit 256Mi. This pod: p99 use not measured", ran: [] }
 
   - name: Argo CD is paused, and a request that equals the limit grows with it
     answers:
@@ -63,6 +64,7 @@ cases:
 
   - name: the pod that blocks a StatefulSet is deleted, and an undo brings the revision back
     answers:
+      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, workload: StatefulSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: StatefulSet/api } }] }
       find:
         { workload: StatefulSet/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
           release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
@@ -81,6 +83,7 @@ cases:
 
   - name: an undo gives a DaemonSet its revision from before the run
     answers:
+      why: { workload: DaemonSet/api, causes: [{ kind: memory-limit, workload: DaemonSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: DaemonSet/api } }] }
       find:
         { workload: DaemonSet/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
           release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
@@ -155,21 +158,23 @@ cases:
       find: { error: not-found }
     expect: { outcome: no-action, message: "no evicted pod", ran: [] }
 
-  - name: a crash has another cause
+  - name: an eviction for a pod's own limit is handed over
     answers:
-      find: { fault: { ended: Error } }
-    expect: { outcome: no-action, message: "nor a memory kill", ran: [] }
+      why: { workload: Deployment/api, finding: { en: "a storage limit of their own" }, causes: [{ kind: evicted-own-limit, workload: Deployment/api, fix: { action: manual } }] }
+    expect: { outcome: handed-over, message: their own, ran: [] }
 
   - name: diagnose explains an eviction
     mode: diagnose
     answers:
+      why: { workload: Deployment/api, finding: { en: "The node reports no pressure now." }, causes: [{ kind: evicted, workload: Deployment/api, fix: { action: manual } }] }
       find:
         { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
           status: Evicted } }
-    expect: { outcome: done, message: "The pressure is over", ran: [] }
+    expect: { outcome: done, message: "no pressure now", ran: [] }
 
   - name: evicted pods are deleted
     answers:
+      why: { workload: Deployment/api, finding: { en: "The node reports no pressure now." }, causes: [{ kind: evicted, workload: Deployment/api, fix: { action: manual } }] }
       find:
         { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
           status: Evicted } }
@@ -181,11 +186,12 @@ cases:
 
   - name: a node under pressure is handed over
     answers:
+      why: { workload: Deployment/api, finding: { en: "Node/n1 has had DiskPressure" }, causes: [{ kind: node-pressure, object: Node/n1, fix: { action: manual } }] }
       find:
         { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
           status: Evicted } }
       node: { items: [{ conditions: { DiskPressure: "True", Ready: "True" } }] }
-    expect: { outcome: handed-over, message: "n1 still has DiskPressure", ran: [] }
+    expect: { outcome: handed-over, message: "n1 has had DiskPressure", ran: [] }
 
   - name: the alert names a pod
     alert: { name: KubernetesContainerOomKiller, labels: { cluster: prod-a, namespace: shop, pod: api-1 } }
@@ -207,6 +213,7 @@ cases:
   - name: the pods of an operator are resized in place, and their template stays
     params: { inPlace: true }
     answers:
+      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, workload: StatefulSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: StatefulSet/api } }] }
       find:
         { workload: StatefulSet/api, desired: 3, namespace: shop, lastRestart: now-2m, managedBy: { tool: controller },
           fault: { pod: api-1, container: api, ended: OOMKilled, memoryLimitBytes: 268435456 } }
@@ -233,6 +240,7 @@ cases:
   - name: an undo gives the resized pods of a StatefulSet their limit and request back
     params: { inPlace: true }
     answers:
+      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, workload: StatefulSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: StatefulSet/api } }] }
       find:
         { workload: StatefulSet/api, desired: 3, namespace: shop, lastRestart: now-2m,
           fault: { pod: api-1, container: api, ended: OOMKilled, memoryRequestBytes: 268435456, memoryLimitBytes: 268435456 } }
@@ -247,6 +255,7 @@ cases:
   - name: an undo gives the resized pods of a DaemonSet their limit and request back
     params: { inPlace: true }
     answers:
+      why: { workload: DaemonSet/api, causes: [{ kind: memory-limit, workload: DaemonSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: DaemonSet/api } }] }
       find:
         { workload: DaemonSet/api, desired: 3, namespace: shop, lastRestart: now-2m,
           fault: { pod: api-1, container: api, ended: OOMKilled, memoryRequestBytes: 268435456, memoryLimitBytes: 268435456 } }
@@ -257,3 +266,15 @@ cases:
     expect:
       ran: [resize/daemonSet]
       inputs: { resize/daemonSet/undo/daemonSetUndo: { memoryLimit: 256Mi, memoryRequest: 256Mi, inPlace: true } }
+
+  - name: without a cause nothing is done
+    answers:
+      why: { workload: Deployment/api }
+    expect: { outcome: no-action, ran: [] }
+
+  - name: evicted pods are kept if the pressure returns
+    answers:
+      why: { workload: Deployment/api, causes: [{ kind: evicted, workload: Deployment/api, fix: { action: manual } }] }
+      find: { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1, status: Evicted } }
+      node: { items: [{ conditions: { DiskPressure: "True", Ready: "True" } }] }
+    expect: { outcome: handed-over, message: n1 still has DiskPressure, ran: [] }

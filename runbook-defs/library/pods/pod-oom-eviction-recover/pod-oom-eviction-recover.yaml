@@ -53,9 +53,22 @@ preflight:                                # a false assert undoes and ends the r
     finish: { outcome: no-action, message: "${params.workload} is gone, or has no evicted pod. Check kubectl describe and kubectl top." }
   - { id: readable, assert: steps.find.hasValue(), message: "${params.workload} cannot be read${failure.find == 'denied' ? ': access is denied' : ''}." }
   - set: { app: steps.find.value(), fault: steps.find.value().fault, owner: steps.find.value().managedBy }
-  - id: other
-    when: vars.fault.status != "Evicted" && (vars.fault.ended != "OOMKilled" || vars.app.lastRestart + duration("1h") < now)
-    finish: { outcome: no-action, message: "The last failure of ${vars.app.workload} is neither an eviction nor a memory kill in the last hour." }
+  - id: why
+    title: Find the cause
+    action: kubernetes.diagnose
+    with: { namespace: "${vars.app.namespace}", of: "${vars.app.workload}" }
+  - id: well                              # never while pods are missing
+    when: size(steps.why.causes) == 0
+    finish: { outcome: no-action, message: "${steps.why.finding.en}" }
+  - set: { cause: "steps.why.causes[0]" }
+  - id: pressed
+    when: vars.cause.kind == "node-pressure"
+    finish: { outcome: handed-over, message: "${steps.why.finding.en}", next: node-retire, with: { node: '${vars.cause.object.split("/")[1]}' } }
+  - id: other                             # such as a pod's own storage limit
+    when: >-
+      vars.cause.workload != vars.app.workload
+      || !(vars.fault.status == "Evicted" ? vars.cause.kind == "evicted" : vars.cause.kind.startsWith("memory-") && vars.cause.container == vars.fault.container)
+    finish: { outcome: handed-over, message: "${steps.why.finding.en}" }
   - id: proof
     title: Save logs, manifest and events as evidence
     run: workload-evidence
@@ -72,14 +85,13 @@ decide:
     when: >-
       vars.app.workload.startsWith("Pod/") || vars.fault.status != "Evicted"
       && (vars.oldMi == 0 || vars.fault.init || vars.app.olderFailing > 0 || !params.inPlace && vars.owner.tool in ["flux", "controller"])
-    finish:
-      outcome: handed-over
-      message: >-
-        ${vars.fault.pod}, container ${vars.fault.container}: ${vars.fault.status} ${vars.fault.ended}, ${vars.oldMi == 0 ? "no limit, so
-        check the node " + vars.fault.node : "limit " + string(vars.oldMi) + "Mi"}. Set its resources at their source: Tasuki does not for a
-        single pod, an init container, an unfinished rollout, or (without inPlace) Flux or an operator. ${vars.owner.name}
+    finish: { outcome: handed-over, message: '${steps.why.finding.en} Set its resources at their source: Tasuki does not for a
+              single pod, an init container, an unfinished rollout, or (without inPlace) Flux or an operator. ${vars.owner.name}' }
 
 act:
+  - id: findingEvicted
+    when: run.mode == "diagnose" && vars.fault.status == "Evicted"
+    finish: { outcome: done, message: "${steps.why.finding.en}" }
   - id: evicted
     when: vars.fault.status == "Evicted"
     run: workload-clear-evicted           # ends the run
@@ -97,13 +109,8 @@ act:
     timeout: 30s
   - id: finding
     when: run.mode == "diagnose"
-    finish:
-      outcome: done
-      message: >-
-        Container ${vars.fault.container} of ${vars.app.workload} is killed at its memory limit ${vars.oldMi}Mi: exit
-        ${vars.fault.exitCode}, ${counted(vars.fault.restarts, "restart")}, p99 use ${listed(steps.usual.mi.orValue(""), "not measured")} in
-        this pod, last release at ${vars.app.release.at}. It would raise the limit to ${vars.newMi}Mi. Check the memory graph: if it only
-        rises, that is a leak, and this only buys time.
+    finish: { outcome: done, message: '${steps.why.finding.en} This pod: p99 use ${listed(steps.usual.mi.orValue(""), "not measured")}.${vars.cause.fix.after == string(vars.newMi) + "Mi"
+              ? "" : " This run would raise the limit to " + string(vars.newMi) + "Mi."}' }
   - lock: workload/${vars.app.namespace}/${vars.app.workload}
     steps:
       - id: resize                        # needs approval, and ends the run
@@ -139,8 +146,5 @@ act:
         run: workload-settle
         with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", steady: "${params.steady}" }
   - id: raised
-    finish:
-      outcome: done
-      message: >-
-        ${vars.app.workload} is healthy with ${vars.newMi}Mi. Put that into its manifest, or the next deployment reverts
-        it. If Argo CD's auto-sync was paused, switch it on after that.
+    finish: { outcome: done, message: '${vars.app.workload} is healthy with ${vars.newMi}Mi. Put that into its manifest, or the next deployment reverts
+              it. If Argo CD''s auto-sync was paused, switch it on after that.' }

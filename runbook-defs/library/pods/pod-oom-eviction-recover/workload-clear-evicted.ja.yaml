@@ -11,10 +11,6 @@ pressed.message: >-
   ${params.node} は ${steps.node.pressure.join(", ")} が続いており、${params.workload} の Pod を退避させています:
   ${params.why} リクエストを超えて使っている Pod
   を確認し、ディスクの整理、ノードの追加、node-retire による交換を検討してください。
-finding.message: >-
-  ${params.node} が ${params.workload} の Pod を退避させました: ${params.why}
-  逼迫は解消しています。実行すると Failed の Pod を Evicted 以外も含めて削除し、代わりの Pod
-  を確認します。ワークロードのリクエストを見直してください。
 prune.gate: ${params.node} の逼迫は解消しました。Failed になって 10 分を過ぎた ${params.workload} の Pod を、Evicted 以外も含めてすべて削除しますか？
 cleared.message: 終了済みの Pod を ${steps.prune.count} 個削除しました。${params.workload} は正常です。
 prune.title: Failed の Pod を削除

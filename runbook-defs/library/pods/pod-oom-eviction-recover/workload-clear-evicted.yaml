@@ -23,13 +23,6 @@ steps:
         Check which pods use more than they request; free its disk, add a node, or replace it with node-retire.
       next: node-retire
       with: { node: "${params.node}" }
-  - id: finding
-    when: run.mode == "diagnose"
-    finish:
-      outcome: done
-      message: >-
-        ${params.node} evicted pods of ${params.workload}: ${params.why} The pressure is over. It would delete its
-        failed pods, evicted or not, and check their replacements. Check the requests of the workload.
   - id: prune
     title: Delete the pods that have failed
     gate: The pressure on ${params.node} is over. Delete all pods of ${params.workload} that failed over 10 minutes ago, evicted or not?

@@ -11,8 +11,6 @@ parameters.namespace: Pod が待機している Namespace
 parameters.nodegroup: 増やしてよいマネージドノードグループ
 parameters.autoscaler: HorizontalPodAutoscaler。空なら上限に達した最初のもの
 parameters.percent: 引き上げる割合（%）
-well.message: ${params.namespace} にノード・クォータ・オートスケーラーを待っている Pod はありません。
-byHand.message: ${params.namespace} の ${steps.it.waiting} 個の Pod を配置できるノードがありません（${listed(steps.it.scheduler, "理由の報告なし")}）。空きが足りない場合は nodegroup を指定して再実行するか、Karpenter や Cluster Autoscaler がノードを増やさない理由を確認してください。ボリュームが原因なら pvc-bind-and-mount-recover を使います。それ以外は taint・アフィニティ・誰が cordon したかを確認してください。
 before.evidence: Pod が待機していた理由
 limits.gate: クォータ ${params.namespace}/${steps.it.quota} の ${vars.limits} を ${params.percent} % 引き上げますか？
 raise.title: ${full.resource} を引き上げ
@@ -21,4 +19,11 @@ widen.title: オートスケーラーの上限を引き上げ
 widen.gate: ${vars.scalers[0].scales} の Pod 数の上限を ${params.percent} % 増やしますか？呼び出し先の負荷も増えます。
 narrow.title: 上限を元に戻す
 placed.title: 不足していた Pod が作成され、ノードに配置されたことを確認
-finding.message: Pod を拒否しているクォータの上限は ${listed(vars.limits, "なし")}、配置できない Pod は ${steps.it.waiting} 個（${listed(steps.it.scheduler, "報告なし")}）、上限に達したオートスケーラーは ${listed(vars.scalers.map(h, h.name), "なし")} です。実行すると最初に該当するものを ${params.percent} % 増やします。本当の需要か、ループやリークでないかを確認してください。
+why.title: 原因を診断
+parameters.workload: Pod/NAME など。空なら Namespace 全体
+well.message: ${steps.why.finding.ja}
+other.message: ${steps.why.finding.ja}
+byHand.message: ${steps.why.finding.ja}ノードを追加するには nodegroup を指定して再実行してください。
+finding.message: >-
+  ${steps.why.finding.ja}実行すると ${vars.cause == "quota" ? vars.limits : vars.cause == "nodes" ? params.nodegroup : vars.scalers[0].name}
+  を ${params.percent} % 増やします。

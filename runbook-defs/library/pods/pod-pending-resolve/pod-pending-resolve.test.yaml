@@ -3,6 +3,7 @@ given:
   target: { name: prod-a, eks: shop }
   params: { namespace: shop }
   answers:
+    why: { causes: [{ kind: quota, object: ResourceQuota/compute, fix: { action: raise-quota, namespace: shop, object: ResourceQuota/compute } }] }
     pods: {}
     events:
       events: [{ message: 'forbidden: exceeded quota: compute, requested: pods=1, used: pods=3, limited: limits.memory=1Gi,pods=3' }]
@@ -13,7 +14,7 @@ given:
 cases:
   - name: diagnose names the limits that nobody has raised since
     mode: diagnose
-    expect: { outcome: done, ran: [], message: "refuse pods: pods=3." }
+    expect: { outcome: done, ran: [], message: "would add 50 % to pods=3." }
   - name: a quota is raised, and an undo sets it back
     answers: { placed: { error: denied } }
     responders:
@@ -28,6 +29,7 @@ cases:
   - name: a node group grows no further than its maximum
     params: { namespace: shop, nodegroup: web }
     answers:
+      why: { causes: [{ kind: no-room, fix: { action: manual } }] }
       pods: { items: [{ name: api-1, phase: Pending }] }
       events: { events: [{ about: Pod shop/api-1, reason: FailedScheduling, message: "0/6 nodes are available: 6 Insufficient cpu." }] }
       group: { nodegroup: { scalingConfig: { minSize: 1, desiredSize: 6, maxSize: 8 } } }
@@ -38,18 +40,20 @@ cases:
   - name: a taint is handed over
     params: { namespace: shop, nodegroup: web }
     answers:
+      why: { finding: { en: "untolerated taint" }, causes: [{ kind: node-tainted, fix: { action: manual } }] }
       pods: { items: [{ name: api-1, phase: Pending }] }
       events: { events: [{ about: Pod shop/api-1, reason: FailedScheduling, message: 6 had untolerated taint. preemption no }] }
     expect: { outcome: handed-over, ran: [], message: untolerated taint }
   - name: an autoscaler is raised, and an undo sets it back
-    answers: { events: {}, placed: { error: denied } }
+    answers: { why: { causes: [{ kind: autoscaler-at-maximum, object: HorizontalPodAutoscaler/api, fix: { action: set-field, namespace: shop, object: HorizontalPodAutoscaler/api } }] }, events: {}, placed: { error: denied } }
     responders: [{ at: widen, by: hanako, approve: true }, { at: placed, by: taro, choose: undo, reason: the database suffers }]
     expect: { undone: [widen], inputs: { widen: { patch: { spec: { maxReplicas: 8 } } } } }
   - name: where nothing waits nothing is done
-    answers: { events: {}, scalers: {} }
+    answers: { why: {} }
     expect: { outcome: no-action, ran: [] }
   - name: the load falls before approval
     answers:
+      why: { causes: [{ kind: autoscaler-at-maximum, object: HorizontalPodAutoscaler/api, fix: { action: set-field, namespace: shop, object: HorizontalPodAutoscaler/api } }] }
       events: {}
       pending-still/latest/scalers: [{ items: [{ limited: true, maxReplicas: 5, currentReplicas: 5 }] }, {}]
     responders: [{ at: widen, by: hanako, approve: true }]
@@ -57,3 +61,16 @@ cases:
   - name: an alert names its autoscaler
     alert: { name: KubeHpaMaxedOut, labels: { cluster: prod-a, namespace: shop, horizontalpodautoscaler: api } }
     expect: { starts: { params: { autoscaler: api } } }
+  - name: nodes are not added for a request that none could meet
+    answers:
+      why: { finding: { en: "more than any node has" }, causes: [{ kind: request-too-large, fix: { action: manual } }] }
+      events: {}
+    expect: { outcome: handed-over, message: any node has, ran: [] }
+  - name: a full cluster needs a node group
+    answers:
+      why: { causes: [{ kind: no-room, fix: { action: manual } }] }
+      events: {}
+    expect: { outcome: handed-over, message: nodegroup, ran: [] }
+  - name: an alert names its pod
+    alert: { name: KubePodNotReady, labels: { cluster: prod-a, namespace: shop, pod: api-1 } }
+    expect: { starts: { params: { workload: Pod/api-1 } } }

@@ -20,6 +20,7 @@ premise:                                  # checked again after approval; if fal
   - pending-still: { namespace: "${params.namespace}" }
 parameters:
   namespace: { type: name, description: The namespace with the waiting pods }
+  workload: { type: string, default: "", pattern: "((Deployment|StatefulSet|DaemonSet|Job|Pod)/[-a-z0-9.]+)?", description: "Such as Pod/NAME; empty for the whole namespace" }
   nodegroup: { type: string, default: "", max: 63, description: The managed node group that may grow }
   autoscaler: { type: string, default: "", max: 253, description: The HorizontalPodAutoscaler; empty for the first at its maximum }
   percent: { type: int, default: 50, min: 1, max: 50, description: "The increase, in percent" }
@@ -29,39 +30,44 @@ triggers:
       alert.name in ["KubePodNotReady", "KubeQuotaFullyUsed", "KubeQuotaExceeded", "KubeHpaMaxedOut",
       "KubeHpaReplicasMismatch", "KubeDaemonSetNotScheduled"]
     target: ${alert.labels.cluster}
-    with: { namespace: "${alert.labels.namespace}", autoscaler: "${alert.labels.?horizontalpodautoscaler.orValue('')}" }
+    with:
+      namespace: ${alert.labels.namespace}
+      workload: '${alert.name == "KubePodNotReady" && has(alert.labels.pod) ? "Pod/" + alert.labels.pod : ""}'
+      autoscaler: ${alert.labels.?horizontalpodautoscaler.orValue('')}
     start: propose
 
 preflight:
+  - id: why
+    title: Find the cause
+    action: kubernetes.diagnose
+    with: { namespace: "${params.namespace}", of: "${params.workload}" }
+  - id: well                              # never while pods are missing
+    when: size(steps.why.causes) == 0
+    finish: { outcome: no-action, message: "${steps.why.finding.en}" }
   - { id: it, run: pending-state, with: { namespace: "${params.namespace}" } }
 
 decide:
   - set:
       scalers: steps.it.scalers.filter(h, params.autoscaler in ["", h.name])
       limits: steps.it.limits.map(l, l.resource + "=" + l.limit).join(", ")
-      noRoom: steps.it.scheduler.matches("Insufficient (cpu|memory)|Too many pods|no nodes available")
+      kinds: steps.why.causes.map(c, c.kind)
   - set:                                  # more replicas help only where there is room for them
-      cause: 'vars.limits != "" ? "quota" : steps.it.waiting > 0 ? "nodes" : size(vars.scalers) > 0 ? "autoscaler" : ""'
-  - id: well
+      cause: >-
+        "quota" in vars.kinds && vars.limits != "" ? "quota" : "no-room" in vars.kinds ? "nodes"
+        : "autoscaler-at-maximum" in vars.kinds && steps.it.waiting == 0 && size(vars.scalers) > 0 ? "autoscaler" : ""
+  - id: other
     when: vars.cause == ""
-    finish: { outcome: no-action, message: "No pod of ${params.namespace} waits for a node, a quota or an autoscaler." }
+    finish: { outcome: handed-over, message: "${steps.why.finding.en}" }
   - id: byHand
-    when: vars.cause == "nodes" && (!vars.noRoom || params.nodegroup == "")
-    finish:
-      outcome: handed-over
-      message: >-
-        ${counted(steps.it.waiting, "pod")} of ${params.namespace} find no node: ${listed(steps.it.scheduler, "no reason is given")}.
-        If there is no room, start again with "nodegroup", or check why Karpenter or the Cluster Autoscaler adds none. For a volume
-        use pvc-bind-and-mount-recover. Otherwise check taints, affinities, and who cordoned nodes.
+    when: vars.cause == "nodes" && params.nodegroup == ""
+    finish: { outcome: handed-over, message: '${steps.why.finding.en} To add nodes, start again with "nodegroup".' }
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        Limits of a quota that refuse pods: ${listed(vars.limits, "none")}. Pods that find no node: ${steps.it.waiting}
-        (${listed(steps.it.scheduler, "no complaint")}). Autoscalers at their maximum: ${listed(vars.scalers.map(h,
-        h.name), "none")}. It would add ${params.percent} % to the first of these. Check whether the demand is real, or
-        a loop or a leak.
+        ${steps.why.finding.en} This run would add ${params.percent} % to
+        ${vars.cause == "quota" ? vars.limits : vars.cause == "nodes" ? params.nodegroup : vars.scalers[0].name}.
 
 protect:
   - id: before

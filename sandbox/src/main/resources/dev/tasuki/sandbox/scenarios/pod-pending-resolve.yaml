@@ -32,7 +32,7 @@ controllers:
     when: vars.quota.status.hard.pods == "3" && vars.it.status.replicas < 3
     patch: { metadata: { annotations: { tried: "${now}" } } }
 alert: { name: KubeQuotaFullyUsed, labels: { namespace: full-$ROUND, resource: pods } }
-finding: ["refuse pods: pods=2"]
+finding: [ResourceQuota/compute refuses the pods of Deployment/api, to pods=2]
 kill-at: patch resourcequotas
 recovered: [vars.api.status.readyReplicas == 3]
 undo:
