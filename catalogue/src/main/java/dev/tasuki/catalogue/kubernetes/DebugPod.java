@@ -16,8 +16,8 @@ import java.util.List;
 
 /**
  * {@code kubernetes.debug}: puts a container of an image of {@code tasuki.yml} into a pod that
- * runs, as the restricted Pod Security Standard wants it. It is named by the step, and is not
- * waited for.
+ * runs, as the restricted Pod Security Standard wants it. It is named by the step, and is waited
+ * for until it has started.
  *
  * <p>{@code NOT_LISTED} if {@code tasuki.yml} of the worker does not allow the image there, or not
  * with {@code debug: true}. {@code TARGET_INVALID} if the pod does not run, or has no such
@@ -36,6 +36,7 @@ public final class DebugPod {
           .onCluster()
           .risk(Risk.DISRUPTIVE)
           .repeat(Repeat.SAFE)
+          .timing(Times.OF_CHECK)
           .needsNoUndo(
               "Kubernetes cannot take it out again: it ends with its program and goes with its pod.")
           .dryRun(Fidelity.FULL)

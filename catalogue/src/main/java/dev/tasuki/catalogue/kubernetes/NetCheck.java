@@ -17,8 +17,8 @@ import java.util.List;
 
 /**
  * {@code kubernetes.netcheck}: sees from within a namespace what can be reached, by a short Job
- * with one container for each target. Its image has {@code nslookup}, {@code nc}, {@code openssl}
- * and {@code curl}; what they are given is made here, and no shell runs it.
+ * with one container for each target. It uses the programs that the image has, such as those of
+ * BusyBox. A target is only ever an argument of its script.
  *
  * <p>{@code INPUT_INVALID} for a target that is none. {@code NOT_LISTED}, {@code TARGET_CONFLICT}
  * and {@code OUTCOME_UNKNOWN} as {@link RunJob}. What cannot be reached is an answer, not an error.
@@ -39,7 +39,7 @@ public final class NetCheck {
           .timing(Times.OF_CHECK)
           .needsNoUndo("Its Job only asks, and goes by itself.")
           .dryRun(Fidelity.FULL)
-          .rbac("batch", "jobs", "create", "get")
+          .rbac("batch", "jobs", "create", "get", "delete")
           .rbac("", "pods", "list")
           .rbac("", "pods/log", "get")
           .approvalRestsOn(IMAGE, TARGETS)
@@ -83,12 +83,19 @@ public final class NetCheck {
       @SameAs(RunJob.Output.class) boolean changed,
       @Describe(value = "Every target could be reached.", example = "true") boolean ok,
       @Describe(
+              value =
+                  "Targets about which nothing is known, since a program is missing or did not run. `ok` is then false.",
+              example = "[ \"tls://api.example.com:443\" ]")
+          @Bounds(max = "20")
+          List<String> notAsked,
+      @Describe(
               value = "One entry for each target, in their order.",
               example = "[ { target: \"dns://api.shop.svc\", ok: true, exitCode: 0 } ]")
           @Bounds(max = "20")
           List<Reached> results,
       @SameAs(RunJob.Output.class) String job) {
     public Output {
+      notAsked = List.copyOf(notAsked);
       results = List.copyOf(results);
     }
   }
@@ -99,6 +106,10 @@ public final class NetCheck {
       @Describe(value = "The target.", example = "dns://api.shop.svc") @Bounds(max = "512")
           String target,
       @Describe(value = "It could be reached.", example = "true") boolean ok,
+      @Describe(
+              value = "It could not be asked, so it may well be reachable; `text` says why.",
+              example = "false")
+          boolean notAsked,
       @Describe(
               value = "Exit code of the program that asked; -1 if it did not end in time.",
               example = "0")

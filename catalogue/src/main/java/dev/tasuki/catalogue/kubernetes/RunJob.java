@@ -44,7 +44,7 @@ public final class RunJob {
           .repeat(Repeat.SAFE)
           .timing(Times.OF_JOB)
           .dryRun(Fidelity.FULL)
-          .rbac("batch", "jobs", "create", "get")
+          .rbac("batch", "jobs", "create", "get", "delete")
           .rbac("", "pods", "list")
           .rbac("", "pods/log", "get")
           .approvalRestsOn(IMAGE, ARGS, ACCOUNT)
@@ -107,8 +107,9 @@ public final class RunJob {
       @Describe(value = "Exit code of its program; -1 if there is none.", example = "0")
           long exitCode,
       @Describe(
-              value = "Why it ended otherwise, as Kubernetes says; empty if it succeeded.",
-              example = "DeadlineExceeded: Job was active longer than specified deadline")
+              value =
+                  "Why it ended otherwise, as the kubelet says, such as a missing program, a memory kill or the deadline; empty if it succeeded.",
+              example = "OOMKilled")
           @Bounds(max = "512")
           String reason,
       @Describe(value = "What its program wrote.", example = "{ text: release upgraded }")

@@ -203,3 +203,29 @@ spec:
             reason: {{ if $always }}Error{{ else }}OOMKilled{{ end }}
             finishedAt: {{ Now | Quote }}
       phase: Running
+---
+apiVersion: kwok.x-k8s.io/v1alpha1
+kind: Stage
+metadata:
+  name: debug-container-runs
+spec:
+  resourceRef: { apiGroup: v1, kind: Pod }
+  selector:
+    matchExpressions:
+      - key: .metadata.deletionTimestamp
+        operator: DoesNotExist
+      - key: 'select((.spec.ephemeralContainers // [] | length) > (.status.ephemeralContainerStatuses // [] | length)) | .metadata.name'
+        operator: Exists
+  next:
+    statusTemplate: |
+      ephemeralContainerStatuses:
+      {{ range .spec.ephemeralContainers }}
+      - name: {{ .name | Quote }}
+        image: {{ .image | Quote }}
+        imageID: ""
+        ready: false
+        restartCount: 0
+        state:
+          running:
+            startedAt: {{ Now | Quote }}
+      {{ end }}

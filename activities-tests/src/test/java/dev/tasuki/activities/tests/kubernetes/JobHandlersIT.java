@@ -111,7 +111,7 @@ class JobHandlersIT {
     Job job = jobs().getFirst();
     assertThat(output.uid()).isEqualTo(job.getMetadata().getUid());
     assertThat(job.getSpec().getBackoffLimit()).isZero();
-    assertThat(job.getSpec().getActiveDeadlineSeconds()).isEqualTo(600);
+    assertThat(job.getSpec().getTemplate().getSpec().getActiveDeadlineSeconds()).isEqualTo(600);
     assertThat(job.getSpec().getTemplate().getSpec().getAutomountServiceAccountToken()).isFalse();
     assertThat(job.getSpec().getTemplate().getSpec().getRestartPolicy()).isEqualTo("Never");
   }
@@ -252,7 +252,7 @@ class JobHandlersIT {
   }
 
   @Test
-  void everyTargetIsAskedByAContainerOfOneJobWithoutAShell() {
+  void everyTargetIsAskedByAContainerOfOneJob() {
     shop.restricted();
     SharedControlPlane.containersWrote("200 0.012s");
     HandlersOnCluster handlers = checking(1);
@@ -263,7 +263,7 @@ class JobHandlersIT {
             "tls://api.example.com:443",
             "http://api.shop.svc:8080/healthz");
     Look look = handlers.look(NetCheck.CONTRACT, input);
-    assertThat(look.effects()).contains("timeout 15 nslookup api.shop.svc");
+    assertThat(look.effects()).contains("dns://api.shop.svc");
     assertThat(jobs()).as("a look makes nothing").isEmpty();
 
     NetCheck.Output output =
@@ -274,8 +274,8 @@ class JobHandlersIT {
     assertThat(output.results())
         .allMatch(one -> one.ok() && one.exitCode() == 0 && one.text().equals("200 0.012s"));
     assertThat(jobs().getFirst().getSpec().getTemplate().getSpec().getContainers())
-        .extracting(container -> container.getCommand().getFirst())
-        .containsExactly("timeout", "nc", "timeout", "curl");
+        .extracting(container -> container.getArgs().get(3))
+        .containsExactly("dns", "tcp", "tls", "web");
   }
 
   @Test
@@ -292,7 +292,21 @@ class JobHandlersIT {
     assertThat(output.ok()).isFalse();
     assertThat(output.changed()).isFalse();
     assertThat(output.results().getFirst().exitCode()).isEqualTo(1);
+    assertThat(output.notAsked()).isEmpty();
     shop.await(() -> made() == 1);
+  }
+
+  @Test
+  void aTargetForWhichTheImageHasNoProgramWasNotAsked() {
+    HandlersOnCluster handlers = checking(1);
+    NetCheck.Input input = check("tls://held.example:443");
+    RealAttempt first = RealAttempt.ungated();
+    Attempt lost = new PacedAttempt(first, () -> {}).lostAfter(0);
+    assertRefused(RunbookError.FENCED, () -> handlers.act(NetCheck.CONTRACT, input, lost), "lost");
+    ends("Failed", 127);
+
+    assertThat(handlers.output(NetCheck.CONTRACT, input, first.again()).notAsked())
+        .isEqualTo(input.targets());
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.tasuki.activities.kubernetes.container;
 import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
 import dev.tasuki.activities.kubernetes.read.LogReads;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
+import dev.tasuki.activities.kubernetes.view.Masks;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.values.message.Text;
@@ -24,10 +25,16 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Containers that Tasuki makes, and what becomes of them. */
 final class Containers {
   private static final int TAIL_LINES = 20_000;
+
+  /** For an image that names no user other than root: nobody. */
+  static final long UNPRIVILEGED = 65_534;
 
   private Containers() {}
 
@@ -107,8 +114,51 @@ final class Containers {
         .orElse(-1L);
   }
 
+  /**
+   * What the kubelet says beyond an exit code, such as a missing program or a memory kill; empty if
+   * the program ended by itself.
+   */
+  static String whyEnded(Pod pod, String container) {
+    if (pod.getStatus() != null && pod.getStatus().getReason() != null) {
+      return quoted(pod.getStatus().getReason(), pod.getStatus().getMessage());
+    }
+    return ended(pod, container)
+        .filter(end -> end.getReason() != null)
+        .filter(end -> !Set.of("Error", "Completed").contains(end.getReason()))
+        .map(end -> quoted(end.getReason(), end.getMessage()))
+        .orElse("");
+  }
+
+  /** Why the kubelet or the scheduler cannot start this container; empty if nothing is wrong. */
+  static String whyNotStarted(Pod pod, String container) {
+    if (pod.getStatus() == null) {
+      return "";
+    }
+    Stream<String> waits =
+        statuses(pod).stream()
+            .filter(status -> container.equals(status.getName()) && status.getState() != null)
+            .flatMap(status -> Stream.ofNullable(status.getState().getWaiting()))
+            .filter(waiting -> waiting.getMessage() != null)
+            .map(waiting -> quoted(waiting.getReason(), waiting.getMessage()));
+    Stream<String> unscheduled =
+        pod.getStatus().getConditions().stream()
+            .filter(one -> "PodScheduled".equals(one.getType()) && "False".equals(one.getStatus()))
+            .map(one -> quoted(one.getReason(), one.getMessage()));
+    return Stream.concat(waits, unscheduled).findFirst().orElse("");
+  }
+
+  private static String quoted(@Nullable String reason, @Nullable String message) {
+    String words = FlatFields.text(reason, 60) + (message == null ? "" : ": " + message);
+    return FlatFields.text(Masks.over(words), FlatFields.TEXT);
+  }
+
   private static List<ContainerStatus> statuses(Pod pod) {
-    return pod.getStatus() == null ? List.of() : pod.getStatus().getContainerStatuses();
+    return pod.getStatus() == null
+        ? List.of()
+        : Stream.concat(
+                pod.getStatus().getContainerStatuses().stream(),
+                pod.getStatus().getEphemeralContainerStatuses().stream())
+            .toList();
   }
 
   /**

@@ -19,13 +19,17 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 
 /** Sees from within a namespace what can be reached. */
 public record NetCheckHandler(KubernetesClients clients, PodWorks works, InstantSource clock)
     implements PreparingHandler<Input, Output> {
   private static final int LOG_BYTES = 4 * 1024;
   private static final int SHOWN_TARGETS = 18;
+
+  /** It did not end, a shell could not run its program, or it never started or was killed. */
+  private static final Set<Long> NOT_ASKED = Set.of(-1L, 126L, 127L, 128L, 137L);
+
   private static final long CPU_MILLIS = 10;
   private static final long MEMORY_MIB = 32;
 
@@ -35,12 +39,7 @@ public record NetCheckHandler(KubernetesClients clients, PodWorks works, Instant
     PodWork.Image image = works.image(input.image(), input.namespace());
     List<Text> effects = new ArrayList<>();
     effects.add(Text.of("netcheck.runs", image.reference(), input.namespace(), targets.size()));
-    effects.addAll(
-        Effects.first(
-            SHOWN_TARGETS,
-            targets.stream()
-                .map(target -> Text.literal(String.join(" ", target.argv())))
-                .toList()));
+    effects.addAll(Effects.first(SHOWN_TARGETS, Effects.data(input.targets())));
     return job(input, image, targets, attempt)
         .prepare(
             contract().name(),
@@ -57,6 +56,7 @@ public record NetCheckHandler(KubernetesClients clients, PodWorks works, Instant
     return new Output(
         ended.madeNow(),
         results.stream().allMatch(Reached::ok),
+        results.stream().filter(Reached::notAsked).map(Reached::target).toList(),
         results,
         ended.job().getMetadata().getName());
   }
@@ -94,9 +94,11 @@ public record NetCheckHandler(KubernetesClients clients, PodWorks works, Instant
 
   private Reached reached(
       NetTarget target, String container, StepJob.Ended ended, Attempt attempt) {
-    Optional<Long> exitCode = ended.pod().map(pod -> Containers.exitCode(pod, container));
-    if (exitCode.isEmpty()) {
-      return new Reached(target.text(), false, -1, ended.reason());
+    long exitCode = ended.pod().map(pod -> Containers.exitCode(pod, container)).orElse(-1L);
+    String kubelet = ended.pod().map(pod -> Containers.whyEnded(pod, container)).orElse("");
+    if (exitCode < 0 || (exitCode > 0 && !kubelet.isEmpty())) {
+      return new Reached(
+          target.text(), false, true, exitCode, exitCode < 0 ? ended.reason() : kubelet);
     }
     Written log =
         Containers.log(
@@ -108,8 +110,9 @@ public record NetCheckHandler(KubernetesClients clients, PodWorks works, Instant
     String text = (log.missing().isEmpty() ? log.text() : "no log: " + log.missing()).strip();
     return new Reached(
         target.text(),
-        exitCode.get() == 0,
-        exitCode.get(),
+        exitCode == 0,
+        NOT_ASKED.contains(exitCode),
+        exitCode,
         text.length() <= FlatFields.TEXT ? text : text.substring(text.length() - FlatFields.TEXT));
   }
 }

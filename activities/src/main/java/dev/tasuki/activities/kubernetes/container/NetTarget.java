@@ -6,11 +6,17 @@ import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
- * One thing to be reached, and the argv that tries it.
+ * One thing to be reached, and the argv that tries it: {@code netcheck.sh}, which gets the parts of
+ * the target as arguments and never as code.
  *
  * @param text as the runbook wrote it
  */
@@ -21,12 +27,8 @@ record NetTarget(String text, List<String> argv) {
   private static final Pattern CONNECTION = Pattern.compile("(tcp|tls)://" + HOST + ":" + PORT);
   private static final Pattern WEB =
       Pattern.compile("https?://" + HOST + "(?::" + PORT + ")?(/[A-Za-z0-9._~/-]{0,200})?");
-  private static final Pattern ADDRESS = Pattern.compile("[0-9]{1,3}([.][0-9]{1,3}){3}");
   private static final int LAST_PORT = 65_535;
-  private static final String SECONDS = "5";
-
-  /** Some resolvers ask each of three servers twice, and wait two seconds each time. */
-  private static final String LOOKUP_SECONDS = "15";
+  private static final String SCRIPT = script();
 
   /**
    * Reads one.
@@ -36,53 +38,37 @@ record NetTarget(String text, List<String> argv) {
   static NetTarget of(String text) {
     Matcher name = DNS.matcher(text);
     if (name.matches()) {
-      return new NetTarget(text, List.of("timeout", LOOKUP_SECONDS, "nslookup", name.group(1)));
+      return asking(text, "dns", name.group(1));
     }
     Matcher connection = CONNECTION.matcher(text);
     if (connection.matches() && port(connection.group(3))) {
-      return new NetTarget(
-          text,
-          connection.group(1).equals("tcp")
-              ? List.of("nc", "-z", "-w", SECONDS, connection.group(2), connection.group(3))
-              : tls(connection.group(2), connection.group(3)));
+      return asking(text, connection.group(1), connection.group(2), connection.group(3));
     }
     Matcher web = WEB.matcher(text);
     if (web.matches() && (web.group(2) == null || port(web.group(2)))) {
-      return new NetTarget(
-          text,
-          List.of(
-              "curl",
-              "--silent",
-              "--show-error",
-              "--fail",
-              "--output",
-              "/dev/null",
-              "--max-time",
-              SECONDS,
-              "--write-out",
-              "%{http_code} %{time_total}s",
-              text));
+      return asking(text, "web", text);
     }
     throw new RunbookException(
         RunbookError.INPUT_INVALID, Text.of("net.bad-target", AnswerLimits.text(text)));
   }
 
-  /** A name is sent and has to be the certificate's; an address is not sent as a name. */
-  private static List<String> tls(String host, String port) {
-    List<String> argv =
-        new ArrayList<>(
-            List.of(
-                // s_client waits for a connection as long as the system does: minutes.
-                "timeout", SECONDS, "openssl", "s_client", "-brief", "-verify_return_error"));
-    argv.addAll(
-        ADDRESS.matcher(host).matches()
-            ? List.of("-verify_ip", host)
-            : List.of("-servername", host, "-verify_hostname", host));
-    argv.addAll(List.of("-connect", host + ":" + port));
-    return argv;
+  private static NetTarget asking(String text, String... arguments) {
+    List<String> argv = new ArrayList<>(List.of("sh", "-c", SCRIPT, "netcheck"));
+    argv.addAll(List.of(arguments));
+    return new NetTarget(text, List.copyOf(argv));
   }
 
   private static boolean port(String text) {
     return Integer.parseInt(text) <= LAST_PORT;
+  }
+
+  private static String script() {
+    try (InputStream in = NetTarget.class.getResourceAsStream("netcheck.sh")) {
+      String script = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+      // The kubelet expands $(NAME) in arguments, and reads $$ as $.
+      return script.replace("$", "$$");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

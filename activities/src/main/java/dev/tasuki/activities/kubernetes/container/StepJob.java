@@ -2,6 +2,7 @@ package dev.tasuki.activities.kubernetes.container;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
+import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.ProtectedObjects;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
@@ -12,7 +13,9 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
@@ -41,7 +44,9 @@ final class StepJob {
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
 
   /** For what Kubernetes needs to end it. */
-  private static final Duration BEYOND = Duration.ofMinutes(2);
+  private static final Duration BEYOND = Duration.ofMinutes(3);
+
+  private static final Duration POD_ENDS_FIRST = Duration.ofSeconds(45);
 
   /** Longer than any step waits to be repeated. */
   private static final int KEPT_SECONDS = 7 * 24 * 3600;
@@ -51,6 +56,9 @@ final class StepJob {
   private final InstantSource clock;
   private final Duration within;
   private final Job job;
+
+  /** The kubelet's last word on why the container does not start; its status loses that later. */
+  private String notStarted = "";
 
   /**
    * A Job.
@@ -98,6 +106,22 @@ final class StepJob {
             .addToAnnotations("tasuki.dev/step", attempt.call().step())
             .endMetadata()
             .build();
+    // At its own deadline a pod stays, with its log; at the Job's it is deleted.
+    job.getSpec().getTemplate().getSpec().setActiveDeadlineSeconds(within.toSeconds());
+    job.getSpec().setActiveDeadlineSeconds(within.plus(POD_ENDS_FIRST).toSeconds());
+  }
+
+  /** In place of a Job whose image would run as root, and so has never started. */
+  private StepJob(StepJob refused) {
+    this.clients = refused.clients;
+    this.attempt = refused.attempt;
+    this.clock = refused.clock;
+    this.within = refused.within;
+    this.job = new JobBuilder(refused.job).build();
+    job.getMetadata().setName(refused.job.getMetadata().getName() + "-nobody");
+    PodSecurityContext security = job.getSpec().getTemplate().getSpec().getSecurityContext();
+    security.setRunAsUser(Containers.UNPRIVILEGED);
+    security.setRunAsGroup(Containers.UNPRIVILEGED);
   }
 
   String shown() {
@@ -109,6 +133,12 @@ final class StepJob {
       String action, Map<String, Object> facts, List<Text> effects, Function<Ended, O> output) {
     ObjectPlace place = new ObjectPlace("batch/v1", "Job", job.getMetadata().getNamespace(), "");
     ProtectedObjects.check(clients, attempt.call(), action, place, Optional.empty());
+    StepJob asNobody = new StepJob(this);
+    Optional<Job> second = asNobody.find();
+    if (second.isPresent()) {
+      return Prepared.change(
+          facts, effects, () -> output.apply(replacedBy(asNobody, new Begun(second.get(), false))));
+    }
     Optional<Job> there = find();
     if (there.isPresent()) {
       return Prepared.change(
@@ -201,13 +231,22 @@ final class StepJob {
               .orElseThrow(() -> unknown(Text.of("job.deleted", shown())));
       Optional<JobCondition> ended = condition(now);
       List<Pod> pods = pods(now);
+      pods.stream()
+          .map(pod -> Containers.whyNotStarted(pod, firstContainer()))
+          .filter(why -> !why.isEmpty())
+          .findFirst()
+          .ifPresent(why -> notStarted = why);
+      if (wouldRunAsRoot(now)) {
+        StepJob asNobody = new StepJob(this);
+        return replacedBy(asNobody, asNobody.begin());
+      }
       if (ended.isPresent()) {
         boolean succeeded = ended.get().getType().equals("Complete");
         return new Ended(
             now,
             begun.now(),
             succeeded,
-            succeeded ? "" : reason(ended.get()),
+            succeeded ? "" : reason(ended.get(), pods),
             pods.stream().findFirst());
       }
       attempt.progress(
@@ -223,6 +262,37 @@ final class StepJob {
       }
       waitABit();
     }
+  }
+
+  private String firstContainer() {
+    return job.getSpec().getTemplate().getSpec().getContainers().getFirst().getName();
+  }
+
+  /** Only the kubelet knows the user of an image; one that has its own must keep it. */
+  private boolean wouldRunAsRoot(Job found) {
+    return notStarted.startsWith("CreateContainerConfigError")
+        && notStarted.contains("runAsNonRoot")
+        && found.getSpec().getTemplate().getSpec().getSecurityContext().getRunAsUser() == null;
+  }
+
+  /** Removes this Job, which can never start, and waits for the other one. */
+  private Ended replacedBy(StepJob other, Begun begun) {
+    Optional<Job> refused = find();
+    if (refused.isPresent()) {
+      ObjectMeta named = refused.get().getMetadata();
+      ObjectPlace place = new ObjectPlace("batch/v1", "Job", named.getNamespace(), named.getName());
+      try {
+        var _ =
+            new OneObject(clients, attempt, place)
+                .deleteAnyVersion(named.getUid(), "Background", Optional.empty());
+      } catch (KubernetesClientException e) {
+        // Under roles that do not allow it, the Job ends at its deadline.
+        if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+          throw e;
+        }
+      }
+    }
+    return other.end(begun);
   }
 
   /** Whoever does not wait any more is told that the Job goes on: nothing ends it but its time. */
@@ -245,6 +315,22 @@ final class StepJob {
             .filter(one -> Set.of("Complete", "Failed").contains(one.getType()))
             .filter(one -> "True".equals(one.getStatus()))
             .findFirst();
+  }
+
+  /** The Job's own condition says only that its pod failed. */
+  private String reason(JobCondition ended, List<Pod> pods) {
+    boolean ran =
+        pods.stream()
+            .flatMap(pod -> Containers.ended(pod, firstContainer()).stream())
+            .anyMatch(end -> end.getStartedAt() != null);
+    String why =
+        pods.stream()
+            .map(pod -> Containers.whyEnded(pod, firstContainer()))
+            .filter(said -> !said.isEmpty())
+            .findFirst()
+            .orElseGet(() -> reason(ended));
+    return FlatFields.text(
+        ran || notStarted.isEmpty() ? why : why + "; " + notStarted, FlatFields.TEXT);
   }
 
   private static String reason(JobCondition ended) {

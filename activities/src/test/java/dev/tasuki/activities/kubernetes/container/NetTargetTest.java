@@ -9,28 +9,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class NetTargetTest {
   @Test
-  void everyKindIsAskedByItsProgram() {
-    assertThat(NetTarget.of("dns://api.shop.svc").argv())
-        .containsExactly("timeout", "15", "nslookup", "api.shop.svc");
-    assertThat(NetTarget.of("tcp://10.0.0.7:5432").argv())
-        .containsExactly("nc", "-z", "-w", "5", "10.0.0.7", "5432");
-    assertThat(NetTarget.of("tls://api.example.com:443").argv())
-        .startsWith("timeout", "5", "openssl", "s_client")
-        .contains("-verify_return_error")
-        .endsWith(
-            "-servername",
-            "api.example.com",
-            "-verify_hostname",
-            "api.example.com",
-            "-connect",
-            "api.example.com:443");
-    assertThat(NetTarget.of("tls://10.0.0.7:443").argv())
-        .contains("-verify_ip", "10.0.0.7")
-        .doesNotContain("-servername");
-    assertThat(NetTarget.of("https://api.example.com/healthz").argv())
-        .startsWith("curl")
-        .endsWith("https://api.example.com/healthz");
-    assertThat(NetTarget.of("http://api:8080").argv()).endsWith("http://api:8080");
+  void aTargetIsOnlyEverAnArgumentOfTheScript() {
+    assertThat(NetTarget.of("dns://api.shop.svc").argv()).endsWith("dns", "api.shop.svc");
+    assertThat(NetTarget.of("tcp://10.0.0.7:5432").argv()).endsWith("tcp", "10.0.0.7", "5432");
+    assertThat(NetTarget.of("tls://api:443").argv()).endsWith("tls", "api", "443");
+    assertThat(NetTarget.of("http://api:8080/up").argv())
+        .endsWith("web", "http://api:8080/up")
+        .startsWith(NetTarget.of("dns://db").argv().subList(0, 4).toArray(String[]::new));
   }
 
   @ParameterizedTest
