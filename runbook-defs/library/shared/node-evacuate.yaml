@@ -10,7 +10,7 @@ steps:
   - id: evict
     title: Evict the pods of ${params.node}
     action: kubernetes.drain-node
-    with: { node: "${params.node}", deleteEmptyDir: true, within: 20m, skipTerminatingFor: 10m }
+    with: { node: "${params.node}", deleteEmptyDir: true, force: false, within: 20m, skipTerminatingFor: 10m }
     undo: { none: Evicted pods run elsewhere. }
   - assert: size(steps.evict.blocked) == 0
     message: 'These pods did not leave: ${steps.evict.blocked.map(b, b.pod + " (" + b.reason + ")").join(", ")}'

@@ -90,6 +90,7 @@ act:
         with:
           node: ${params.node}
           deleteEmptyDir: true            # goes with the instance in any case
+          force: false                    # a held run offers it
           within: 15m
           skipTerminatingFor: 2m          # its kubelet is silent and ends no pod
         timeout: 20m

@@ -4,6 +4,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.trust.Proven;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** What a handler may know and do while it acts, previews or probes. */
 public interface Attempt {
@@ -33,6 +34,18 @@ public interface Attempt {
 
   /** What this attempt noted last; until it has, what a lost one did. Empty if neither has. */
   Map<String, Object> lastProgress();
+
+  /** Notes that a change is about to be sent, for a handler that leaves no mark on its target. */
+  default void sending() {
+    Map<String, Object> noted = new TreeMap<>(lastProgress());
+    noted.put("sending", call().token());
+    progress(noted);
+  }
+
+  /** Whether a lost attempt was {@link #sending}: what is found done then counts as its change. */
+  default boolean sentBefore() {
+    return call().hint().filter(hint -> call().token().equals(hint.get("sending"))).isPresent();
+  }
 
   /**
    * Waits a little between two polls at the target, while heartbeats go on.

@@ -51,6 +51,9 @@ public final class OpenChannelHandler implements PreparingHandler<Input, Output>
 
   private Outcome<Output> open(
       Input input, Optional<Conversation> there, List<Member> invited, Attempt attempt) {
+    if (there.isEmpty()) {
+      attempt.sending();
+    }
     Conversation channel = there.orElseGet(() -> create(input, attempt));
     String id = channel.getId();
     boolean hasTopic = channel.getTopic() != null && !channel.getTopic().getValue().isEmpty();
@@ -66,7 +69,8 @@ public final class OpenChannelHandler implements PreparingHandler<Input, Output>
       channels.invite(id, users(before));
       after = outside(id, before);
     }
-    boolean changed = there.isEmpty() || setsTopic || after.size() < before.size();
+    boolean changed =
+        there.isEmpty() || attempt.sentBefore() || setsTopic || after.size() < before.size();
     return new Outcome<>(
         new Output(
             changed,

@@ -24,7 +24,8 @@ controllers:                              # its kubelet
     status:                               # only a container that runs can be resized
       containerStatuses:
         - { name: worker, image: "registry.example/worker:1.7", imageID: "", ready: false, restartCount: 5,
-            state: { running: { startedAt: "${now}" } }, lastState: "${vars.it.status.containerStatuses[0].lastState}" }
+            state: { running: { startedAt: "${now}" } }, lastState: "${vars.it.status.containerStatuses[0].lastState}",
+            resources: "${vars.it.spec.containers[0].resources}" }
   - each: /api/v1/namespaces/resize-$ROUND/pods
     when: vars.it.spec.containers[0].resources.limits.memory == "384Mi" && !vars.it.status.containerStatuses[0].ready
     status:

@@ -79,6 +79,17 @@ final class UndoTest {
   }
 
   @Test
+  void aChangeIsUndoneAlthoughItsRetryFoundNothingLeftToDo() {
+    World.of(action("cordon", "cordon"), check("all", "has(steps.cordon.whole)", OnFailure.HOLD))
+        .says("cordon", "changed", true)
+        .changesNothing("cordon")
+        .go()
+        .retry("all")
+        .undo("all")
+        .hasRan("cordon", "cordon", "cordon/undo");
+  }
+
+  @Test
   void whatReportedNoChangeIsNotUndone() {
     World.of(A, finish(FinishOutcome.REFUSED))
         .changesNothing("cordon")

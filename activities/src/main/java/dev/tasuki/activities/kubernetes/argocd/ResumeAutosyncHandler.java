@@ -29,13 +29,17 @@ public record ResumeAutosyncHandler(KubernetesClients clients)
     if (read.isEmpty() || !because.isEmpty()) {
       Text effect = Text.of("argocd.left", input.application(), because);
       return Prepared.nothing(
-          facts(read), List.of(effect), new Output(false, because.english()), false);
+          facts(read),
+          List.of(effect),
+          new Output(attempt.sentBefore(), because.english()),
+          attempt.sentBefore());
     }
     Text effect = Text.of("argocd.resume", input.application());
     return Prepared.change(
             facts(read),
             List.of(effect),
             () -> {
+              attempt.sending();
               var _ = place.merge(read.get().object(), patch(), "");
               return new Output(true, "");
             })

@@ -44,13 +44,14 @@ public record TerminateOperationHandler(KubernetesClients clients)
       return Prepared.nothing(
           facts(read),
           List.of(Text.of("argocd.idle", input.application())),
-          new Output(false, read.phase(), read.operation().english()),
-          false);
+          new Output(attempt.sentBefore(), read.phase(), read.operation().english()),
+          attempt.sentBefore());
     }
     return Prepared.change(
         facts(read),
         List.of(Text.of("argocd.break", read.operation(), input.application())),
         () -> {
+          attempt.sending();
           ArgoApplication now = new ArgoApplication(place.merge(read.object(), TERMINATE, ""));
           return new Output(true, now.phase(), now.operation().english());
         });

@@ -66,7 +66,7 @@ final class Drain {
 
   Output run(PodFilters.Sorted sorted, List<Pod> pods) {
     skipped.addAll(sorted.leave());
-    ledger.begin(pods, sorted.evict().size());
+    ledger.begin(pods, sorted.evict());
     for (Pod pod : sorted.evict()) {
       open.put(pod.getMetadata().getUid(), new DrainedPod(pod, ledger.namedBefore(pod)));
     }
@@ -104,6 +104,7 @@ final class Drain {
         ledger.gone(drained);
         each.remove();
       } else if (PodFilters.terminatingForTooLong(now, input, clock.instant())) {
+        ledger.gone(drained);
         skipped.add(
             new Skipped(
                 now.getMetadata().getNamespace(),

@@ -4,6 +4,8 @@ import dev.tasuki.activities.kubernetes.object.Effects;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.NodeFields;
 import dev.tasuki.activities.kubernetes.view.PodFields;
+import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -32,6 +34,12 @@ final class DrainEffects {
       lines.add(Text.of("drain.cordon"));
     }
     sorted.lostForGood().stream().sorted().forEach(pod -> lines.add(Text.of("drain.lost", pod)));
+    for (Pod pod : sorted.evict()) {
+      String incident = Tree.text(pod.getMetadata().getLabels(), QuarantinePods.LABEL);
+      if (!incident.isEmpty()) {
+        lines.add(Text.of("drain.destroys", PodFields.nameOf(pod), incident));
+      }
+    }
     sorted.localDataLost().stream().sorted().forEach(pod -> lines.add(Text.of("drain.data", pod)));
     lines.addAll(whatBudgetsSay(sorted.evict()));
     byOwner(sorted.evict()).forEach((owner, count) -> lines.add(Text.of("drain.of", count, owner)));

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Who evicted what. It goes with every heartbeat, so that the attempt after a lost one can say
@@ -44,20 +45,23 @@ final class DrainLedger {
   }
 
   /**
-   * Counts what a lost attempt evicted and is gone by now.
+   * Counts what a lost attempt evicted, and is gone or no longer waited for by now.
    *
    * @param there everything on the node
-   * @param toEvict how many of these are meant
+   * @param toEvict those of them that are meant
    */
-  void begin(List<Pod> there, int toEvict) {
-    Set<String> present = there.stream().map(DrainLedger::key).collect(Collectors.toSet());
+  void begin(List<Pod> there, List<Pod> toEvict) {
+    Set<String> present =
+        Stream.concat(there.stream().filter(pod -> !PodFields.terminating(pod)), toEvict.stream())
+            .map(DrainLedger::key)
+            .collect(Collectors.toSet());
     for (String key : before) {
       String[] parts = key.split("/", -1);
       if (!present.contains(key) && parts.length == 3) {
         evicted.add(new Evicted(parts[0], parts[1], parts[2], true));
       }
     }
-    meant = toEvict + evicted.size();
+    meant = toEvict.size() + evicted.size();
   }
 
   /** Whether a lost attempt named it. */
@@ -79,7 +83,7 @@ final class DrainLedger {
     }
   }
 
-  /** The pod is gone: by this step, or else by somebody whom a drain does not report. */
+  /** The pod is gone or no longer waited for. Only what this step evicted is reported. */
   void gone(DrainedPod drained) {
     if (drained.ours()) {
       Pod pod = drained.pod();

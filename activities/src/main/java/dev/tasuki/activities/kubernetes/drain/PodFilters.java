@@ -3,6 +3,8 @@ package dev.tasuki.activities.kubernetes.drain;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.PodFields;
+import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Skipped;
 import dev.tasuki.values.message.Text;
@@ -112,6 +114,10 @@ final class PodFilters {
     if (pod.getMetadata().getAnnotations() != null
         && pod.getMetadata().getAnnotations().containsKey(STATIC_POD)) {
       return new Verdict.Leave(Text.of("part.static-pod-node"));
+    }
+    String incident = Tree.text(pod.getMetadata().getLabels(), QuarantinePods.LABEL);
+    if (!incident.isEmpty() && !PodFields.finished(pod) && !input.force()) {
+      return new Verdict.Forbid(Text.of("drain.evidence", PodFields.nameOf(pod), incident));
     }
     boolean localData = hasEmptyDir(pod) && !PodFields.finished(pod);
     if (localData && !input.deleteEmptyDir()) {

@@ -28,13 +28,14 @@ public record UncordonNodeHandler(KubernetesClients clients)
       return Prepared.nothing(
           facts(node),
           List.of(Text.of("node.left", input.node(), because)),
-          new Output(false, because.english()),
-          false);
+          new Output(attempt.sentBefore(), attempt.sentBefore() ? "" : because.english()),
+          attempt.sentBefore());
     }
     return Prepared.change(
         facts(node),
         List.of(Text.of("uncordon", input.node())),
         () -> {
+          attempt.sending();
           new NodePatch(clients).send(node.get(), false, null, attempt);
           return new Output(true, "");
         });

@@ -32,14 +32,17 @@ public record UntaintNodeHandler(KubernetesClients clients)
       return Prepared.nothing(
           facts(read),
           List.of(Text.of("node.left", input.node(), because)),
-          output(because.english(), read, read),
-          false);
+          output(attempt.sentBefore() ? "" : because.english(), read, read),
+          attempt.sentBefore());
     }
     Map<String, Object> patch = new Taints(read.get()).without(taint(input));
     return Prepared.change(
             facts(read),
             List.of(Text.of("untaint", input.node(), taint(input).shown())),
-            () -> output("", read, Optional.of(node.merge(read.get(), patch, ""))))
+            () -> {
+              attempt.sending();
+              return output("", read, Optional.of(node.merge(read.get(), patch, "")));
+            })
         .rehearsedBy(() -> node.rehearseMerge(read.get(), patch, ""));
   }
 

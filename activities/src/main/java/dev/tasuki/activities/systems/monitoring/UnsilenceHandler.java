@@ -19,12 +19,14 @@ public record UnsilenceHandler(MonitoringApis apis) implements PreparingHandler<
     Map<String, String> facts = Map.of("system", api.client().identity());
     List<Text> effects = List.of(Text.of("silence.lift", api.client().name()));
     if (silences.isEmpty()) {
-      return Prepared.nothing(facts, effects, new Output(false), false);
+      return Prepared.nothing(
+          facts, effects, new Output(attempt.sentBefore()), attempt.sentBefore());
     }
     return Prepared.change(
         facts,
         effects,
         () -> {
+          attempt.sending();
           silences.forEach(
               silence -> api.request("DELETE", "/silence/{}", silence.id("/id")).change(attempt));
           return new Output(true);

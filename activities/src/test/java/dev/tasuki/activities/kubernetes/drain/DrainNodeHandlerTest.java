@@ -11,6 +11,7 @@ import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.kubernetes.access.FakeCluster;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
+import dev.tasuki.catalogue.kubernetes.node.DrainNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Blocked;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Evicted;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Input;
@@ -322,6 +323,37 @@ class DrainNodeHandlerTest {
 
     assertThat(output.skipped()).hasSize(3);
     assertThat(output.blocked()).isEmpty();
+    assertThat(output.evictedCount()).isEqualTo(3);
+    assertThat(output.changed()).isTrue();
+  }
+
+  @Test
+  void whatALostAttemptEvictedFromADeadNodeCountsAsItsChange() {
+    cluster.linger(10_000);
+    Input input = input(false, false, Optional.of(Duration.ofSeconds(30)));
+    drain(input);
+    var again = new RecordingAttempt(Calls.hinted(attempt.call(), attempt.lastProgress()));
+
+    Output output = new DrainNodeHandler(cluster, attempt).act(input, again).output();
+
+    assertThat(output.evicted()).hasSize(3).allMatch(DrainNode.Evicted::earlier);
+    assertThat(output.changed()).isTrue();
+  }
+
+  @Test
+  void aPodInQuarantineIsNamedAsEvidenceAndNeedsForce() {
+    ((ObjectNode) cluster.pod("suspect").get("metadata"))
+        .putObject("labels")
+        .put("tasuki.dev/quarantine", "INC-7");
+
+    assertThatThrownBy(() -> drain(plain()))
+        .hasMessageContainingAll(
+            "shop/suspect is in quarantine as evidence of INC-7", "force=true");
+    assertThat(
+            new DrainNodeHandler(cluster, attempt)
+                .look(input(true, true, Optional.empty()), attempt)
+                .effects())
+        .contains("destroys evidence: shop/suspect is in quarantine for INC-7");
   }
 
   @Test

@@ -91,6 +91,17 @@ class CordonAndUncordonTest {
   }
 
   @Test
+  void whatALostAttemptUncordonedCountsAsItsChange() {
+    mark(cluster.node("n1", true), MARK);
+    uncordon();
+    var again = new RecordingAttempt(Calls.hinted(attempt.call(), attempt.lastProgress()));
+
+    assertThat(new UncordonNodeHandler(cluster).act(new UncordonNode.Input("n1"), again).changed())
+        .isTrue();
+    assertThat(patches()).isOne();
+  }
+
+  @Test
   void aNodeThatIsGoneNeedsNoUncordoning() {
     assertThat(uncordon().output().because()).isEqualTo("the node is gone");
   }

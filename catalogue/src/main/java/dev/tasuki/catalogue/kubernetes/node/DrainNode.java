@@ -97,7 +97,8 @@ public final class DrainNode {
   public record Output(
       @Describe(value = "Whether any pod was evicted.", example = "true") boolean changed,
       @Describe(
-              value = "Pods that were evicted and are gone.",
+              value =
+                  "Pods that were evicted. One that a silent kubelet leaves terminating is also in `skipped`.",
               example = "[ { namespace: shop, pod: api-x2x4z, uid: 51c0, earlier: false } ]")
           @Bounds(max = "100")
           List<Evicted> evicted,
@@ -123,7 +124,7 @@ public final class DrainNode {
     }
   }
 
-  /** A pod that is gone. */
+  /** A pod that was evicted. */
   @TypeName("kubernetes.DrainNode.Evicted")
   public record Evicted(
       @Describe(value = "Its namespace.", example = "shop") @Bounds(max = "63") String namespace,

@@ -17,6 +17,7 @@ import dev.tasuki.workflows.interpreter.context.ServiceCall;
 import dev.tasuki.workflows.interpreter.context.ValueText;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.state.Purpose;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +36,11 @@ final class ActionResults {
     StepMemory step = run.step(node);
     step.output = Optional.of(answer.kept() ? new TreeMap<>() : answer.output());
     step.sealed = answer.evidence();
-    step.changed = answer.changed();
+    step.changed =
+        answer.changed()
+            || (step.changed
+                && step.began
+                && run.memory.follows(RuleChange.RETRY_KEEPS_THE_CHANGE));
     step.began = true;
     step.unknown = false;
     step.cancelling = false;

@@ -34,6 +34,8 @@ public enum RuleChange {
   QUICK_READS_SHARE_AN_ACTIVITY(6),
   /** A new approval request, form or hold, and the end, skip the pause between announcements. */
   REQUESTS_ARE_ANNOUNCED_AT_ONCE(6),
+  /** A step that has changed something still has, if its retry finds nothing left to do. */
+  RETRY_KEEPS_THE_CHANGE(7),
   /** A last note says that others were left out. */
   SAYS_NOTES_ARE_CUT(7),
   /** An automatic diagnosis ends where another run would be held. */
