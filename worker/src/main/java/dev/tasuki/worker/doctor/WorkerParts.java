@@ -168,7 +168,8 @@ final class WorkerParts implements AutoCloseable {
                 new PagerDutyScheduleCheckup(
                     schedule,
                     configuration.people(),
-                    new PagerDutySchedules(new Systems(configuration.systems(), secrets::find)),
+                    new PagerDutySchedules(
+                        new Systems(configuration.systems(), secrets::find, outbound)),
                     language))
         .forEach(checkup -> all.add(served(checkup.part(), Optional.empty(), checkup)));
     return all;
