@@ -176,6 +176,11 @@ final class ClosedNetworkIT {
                 .anyMatch(request -> request.path().endsWith("/v2/enqueue")));
     var _ = command(network, "incident", "summary", "1", "--worded");
     assertThat(behind.asked).contains("POST /chat/completions");
+
+    // The main job asks no system, so doctor reads from each.
+    String file = sandbox.configuration().toString();
+    assertThat(command(network, "doctor", "--only", "worker", "--config", file))
+        .containsPattern("systems.alerts: .*through the proxy");
   }
 
   /** Slack takes the token, and names a port that the proxy cannot reach. */
@@ -196,7 +201,7 @@ final class ClosedNetworkIT {
 
   private String command(ClosedNetwork network, String... arguments) {
     ProcessBuilder command = Cli.command(List.of(arguments), variables);
-    return ProgramOutput.of(command.command(network.inside(command.command()))).ofSuccess();
+    return ProgramOutput.of(command.command(network.inside(command.command()))).text();
   }
 
   private static String management(int port, String path) {
