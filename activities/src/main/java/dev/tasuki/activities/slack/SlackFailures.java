@@ -6,6 +6,8 @@ import dev.tasuki.activities.dispatch.FailureReader;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -54,6 +56,10 @@ public final class SlackFailures implements FailureReader {
 
   /** No answer came. */
   static SlackFailure unanswered(String method, IOException e) {
+    if (ProxyRefusal.in(e).isPresent()) {
+      return new SlackFailure(
+          new TargetFailure.Unsent(Text.of("network.unsent", Text.unkeyed(CauseText.of(e)))), e);
+    }
     boolean unsent =
         e instanceof ConnectException
             || e instanceof UnknownHostException
