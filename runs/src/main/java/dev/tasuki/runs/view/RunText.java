@@ -24,6 +24,10 @@ import java.util.Optional;
 public final class RunText {
   private static final String INDENT = "  ";
   private static final int LONGEST_PARAMETER = 260;
+
+  /** More than a run's last message may have: its end says what to do. */
+  private static final int LONGEST_NOW = 1500;
+
   private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
   private static final DateTimeFormatter DAY_AND_CLOCK =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
@@ -162,7 +166,7 @@ public final class RunText {
     table.row(
         label("now"),
         new Cell(
-            TerminalText.line(NowText.of(view, style.language(), style.zone())),
+            TerminalText.line(NowText.of(view, style.language(), style.zone()), LONGEST_NOW),
             ink(view.state())));
     table.row(label("waiting"), Cell.of(waiting(view)));
     List<String> commands = next.of(view, yours);

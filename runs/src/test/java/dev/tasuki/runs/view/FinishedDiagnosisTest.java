@@ -67,6 +67,15 @@ class FinishedDiagnosisTest {
         .doesNotContain("\u001b", "x…", "start node-replace");
   }
 
+  @Test
+  void aLongFindingIsShownToItsEnd() {
+    String finding = "done: " + "A pod fails. ".repeat(70) + "Check its log.";
+    SortedMap<String, Object> json = Json.tree(diagnosis(RunState.DONE, Map.of()));
+    json.put("now", finding);
+    json.remove("nowText");
+    assertThat(text(Json.convert(json, RunView.class), Locale.ENGLISH)).contains(finding);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
