@@ -20,4 +20,6 @@ restart.title: Falco を再起動
 restart.gate: Falco の Pod は ${steps.it.wanted} 個中 ${steps.it.ready} 個だけが Ready です。残りを入れ替えますか？Ready の Pod はそのままです。
 restart.undo: 再起動は取り消せません。
 watching.title: Falco が全対象ノードで稼働していることを確認
-mended.message: 'ログは有効で、Falco の Pod に異常はありません。現在までの記録の欠落を CSIRT に報告してください。開始時刻の手がかりとなるクラスターへの変更: ${listed(steps.changes.changes, "見つかりません")}。'
+mended.message: 'ログは有効で、Falco の Pod に異常はありません。Falco のアラートが届くかはテストしていません。現在までの記録の欠落を CSIRT に報告してください。開始時刻の手がかりとなるクラスターへの変更: ${listed(steps.changes.changes, "見つかりません")}。'
+arrives.status: '${result.count > 0 ? "監査イベントが届きました" : "実行の開始後、監査イベントは届いていません"}'
+watching.status: Pod ${result.replicas} 個中 ${result.readyReplicas} 個が Ready

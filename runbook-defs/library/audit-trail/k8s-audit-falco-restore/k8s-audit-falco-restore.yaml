@@ -88,6 +88,7 @@ act:
                     startTime: "${int(run.started) * 1000}" }
         keep: { count: size(result.events) }
         until: result.count > 0
+        status: '${result.count > 0 ? "an audit event has arrived" : "no audit event has arrived since the run began"}'
         within: 20m
   - when: steps.it.ready < steps.it.wanted
     steps:
@@ -102,10 +103,11 @@ act:
         action: kubernetes.get
         with: { kind: DaemonSet, namespace: "${params.namespace}", name: "${params.falco}" }
         until: result.ready
+        status: ${result.readyReplicas} of ${result.replicas} pods are Ready
         within: 30m
   - id: mended
     finish:
       outcome: done
       message: >-
-        The logs are on, and no pod of Falco fails. Tell the CSIRT of the gap, which ends now. These cluster changes may show
-        when it began: ${listed(steps.changes.changes, "none were found")}.
+        The logs are on, and no pod of Falco fails. Whether Falco's alerts arrive was NOT tested. Tell the CSIRT of the gap, which ends now.
+        These cluster changes may show when it began: ${listed(steps.changes.changes, "none were found")}.

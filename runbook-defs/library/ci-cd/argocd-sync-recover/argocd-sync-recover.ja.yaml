@@ -28,3 +28,5 @@ sync.title: Application を同期
 sync.undo: 戻すには release-rollback を使います。
 healthy.title: 比較できること、同期後は Healthy であることを確認
 mended.message: ${params.application} は ${steps.healthy.sync} です。OutOfSync の場合は、必要に応じて prune を付けて再実行してください。
+stopped.status: '同期のフェーズ: ${listed(string(result.phase), "なし")}'
+healthy.status: 同期状態 ${result.sync}、ヘルス ${result.health}

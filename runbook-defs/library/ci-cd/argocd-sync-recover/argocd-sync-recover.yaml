@@ -108,6 +108,7 @@ act:
             with: { apiVersion: argoproj.io/v1alpha1, kind: Application, namespace: "${params.namespace}", name: "${params.application}" }
             keep: { phase: 'result.?status.?operationState.?phase.orValue("")' }
             until: '!(result.phase in ["Running", "Terminating"])'
+            status: 'phase of the sync: ${listed(string(result.phase), "none")}'
             every: 5s
             within: 5m
       - id: sync
@@ -126,6 +127,7 @@ verify:
       sync: result.?status.?sync.?status.orValue("Unknown")
       health: result.?status.?health.?status.orValue("Unknown")
     until: result.sync != "Unknown" && (vars.repoDown || result.health in ["Healthy", "Suspended"])
+    status: sync status ${result.sync}, health ${result.health}
     every: 10s
     within: 15m
   - id: mended

@@ -28,4 +28,5 @@ mend.gate: 最長 ${params.period} の間、リクエストを検査なしで通
 restartOnly.title: Webhook の背後の Deployment を再起動
 restartOnly.undo: 再起動は取り消せません。
 restartOnly.gate: ${vars.hook.name} がリクエストを拒否しています。${vars.hook.namespace}/${vars.hook.deployment} を再起動しますか？
-mended.message: ${vars.hook.name} は有効です。拒否されていた操作を試してください。バイパスした場合は ${run.started} 以降に作成されたものを確認してください。
+mended.message: ${vars.hook.name} は有効です。応答するかはテストしていないため、拒否されていた操作を試してください。バイパスした場合は ${run.started} 以降に作成されたものを確認してください。
+serves.status: Pod ${result.replicas} 個中 ${result.readyReplicas} 個が Ready、${result.updatedReplicas} 個が更新済み

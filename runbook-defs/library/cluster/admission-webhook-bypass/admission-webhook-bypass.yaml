@@ -120,9 +120,12 @@ verify:
     action: kubernetes.get
     with: { kind: Deployment, namespace: "${vars.hook.namespace}", name: "${vars.hook.deployment}" }
     until: result.ready && result.readyReplicas > 0
+    status: ${result.readyReplicas} of ${result.replicas} pods are Ready, and ${result.updatedReplicas} are updated
     every: 10s
     within: 10m
   - id: mended
     finish:
       outcome: done
-      message: ${vars.hook.name} is enforced. Try what it had refused. After a bypass, review what was created since ${run.started}.
+      message: >-
+        ${vars.hook.name} is enforced. Whether it answers was NOT tested: try what it had refused. After a bypass, review what was created
+        since ${run.started}.

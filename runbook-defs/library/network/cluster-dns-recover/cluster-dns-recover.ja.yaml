@@ -21,4 +21,4 @@ grow.title: CoreDNS を ${vars.wanted} 個に増やす
 shrink.title: CoreDNS のレプリカ数を戻す（0 にはしない）
 restart.title: CoreDNS を再起動
 restart.undo: 再起動は取り消せません。
-mended.message: CoreDNS の Pod は正常です。Pod から名前解決を試してください。Prometheus に CoreDNS のメトリクスがない場合は特に必要です。
+mended.message: 'CoreDNS の Pod は正常です。${steps.answers.checked ? "失敗する応答は 1 % 未満です" : "エラー率は未確認です"}。名前解決はテストしていないため、Pod から試してください。'

@@ -120,4 +120,6 @@ verify:
   - id: mended
     finish:
       outcome: done
-      message: The pods of CoreDNS are healthy. Try a lookup from a pod, especially if Prometheus has no metrics of CoreDNS.
+      message: >-
+        The pods of CoreDNS are healthy, ${steps.answers.checked ? "and under 1 % of answers fail" : "but its error rate was NOT checked"}.
+        No lookup was tested: try one from a pod.

@@ -25,3 +25,5 @@ restart.gate: ${vars.controller} を再起動しますか？マウント済み�
 restart.undo: 再起動は取り消せません。
 bound.title: PVC のバインドを確認
 mounted.title: 待っている Pod がないことを確認
+bound.status: 'PVC の状態: ${result.phase}'
+mounted.status: 'この PVC を使う Pending の Pod: ${result.waiting} 個'

@@ -106,6 +106,7 @@ verify:
     action: kubernetes.get
     with: { kind: PersistentVolumeClaim, namespace: "${params.namespace}", name: "${params.claim}" }
     until: result.ready
+    status: the claim is ${result.phase}
     every: 10s
     within: 10m
   - id: mounted
@@ -114,5 +115,6 @@ verify:
     with: { kind: Pod, namespace: "${params.namespace}", fields: status.phase=Pending }
     keep: { waiting: "size(result.items.filter(p, params.claim in p.claims))" }
     until: result.waiting == 0
+    status: 'Pending pods that use the claim: ${result.waiting}'
     every: 10s
     within: 15m

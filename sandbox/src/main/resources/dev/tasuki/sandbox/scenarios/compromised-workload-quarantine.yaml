@@ -27,7 +27,7 @@ alert:
   name: Drop and execute new binary in container
   cluster: prod-a
   labels: { namespace: breach-$ROUND, pod: "${vars.pod}" }
-finding: ["Its Secrets: orders-db.", leaving 1 Ready, not known to be enforced]
+finding: ["Its Secrets: orders-db.", leaving 1 Ready, the VPC CNI enforces no NetworkPolicy]
 outcome: handed-over                      # nothing here enforces a NetworkPolicy
 kill-at: patch pods
 recovered:
