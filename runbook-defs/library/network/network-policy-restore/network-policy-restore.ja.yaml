@@ -12,20 +12,21 @@ parameters.namespace: Pod または通信相手の Namespace
 parameters.policy: ポリシー名。空なら最新のもの
 parameters.saved: 正しい spec の JSON（yq -o=json .spec FILE など）
 parameters.delete: 代わりに、指定したポリシーを削除する
-parameters.recent: この時間内に作成されたポリシーを原因の候補とする
+parameters.recent: この時間内に作成または編集されたポリシーを原因の候補とする
 parameters.steady: 元に戻されないことを確認する時間
 whose.message: 戻す、または削除するポリシーの名前を policy に指定してください。
 either.message: saved と delete はどちらか一方だけ指定してください。
 noQuarantine.message: ${params.policy} は侵害された Pod を隔離しています。代わりに、作成した実行を切り戻してください。
 well.message: >-
-  ${params.namespace} に、新しいポリシーや saved と異なるポリシーはありません。現在のポリシー: ${listed(steps.policies.names, "なし")}。
-  編集や削除が原因なら policy と saved を指定してください。それ以外は通信相手の Namespace とセキュリティグループを確認してください。
-one.message: ${steps.policies.found.map(p, string(p.metadata.name)).join("、")} は同時に作成されました。1 つを policy に指定してください。
+  ${params.namespace} に、最近書き込まれたポリシーや saved と異なるポリシーはありません。現在のポリシー: ${listed(steps.policies.names, "なし")}。
+  ポリシーやフィールドの削除が原因なら policy と saved を指定してください。それ以外は通信相手の Namespace とセキュリティグループを確認してください。
+one.message: ${steps.policies.found.map(p, string(p.metadata.name)).join("、")} は同時に書き込まれました。1 つを policy に指定してください。
 gitOps.message: ${vars.name} は Argo CD か Flux の管理下です。Git で revert してください。
 notWideOpen.message: saved の spec は 80 と 443 以外のポートをインターネット全体に開放します。意図したものなら手作業で適用してください。
 finding.message: >-
   ${vars.name} ${size(vars.was) == 0 ? "は存在しません" : params.saved != "" ? "は saved の spec と異なります"
-  : "が通信を制限しています。作成日時: " + string(vars.was.?metadata.?creationTimestamp.orValue(""))}。
+  : "の最終更新: " + string(vars.was.metadata.lastEdit.time)
+  + (vars.was.metadata.lastEdit.manager == "" ? "" : "（" + string(vars.was.metadata.lastEdit.manager) + "）")}。
   ${params.delete ? "実行すると削除します" : params.saved != "" ? "実行すると saved の spec に戻します"
   : "変更するには、policy に名前を指定し、saved または delete=true を指定してください"}。
   ${params.namespace} のポリシー: ${listed(steps.policies.names, "なし")}。意図的な遮断でないか確認してください。

@@ -18,7 +18,7 @@ cases:
     expect: { starts: { start: propose, params: { namespace: shop } } }
   - name: diagnose names the newest policy that is no quarantine
     mode: diagnose
-    expect: { outcome: done, ran: [], message: "deny-all restricts pods since 2026-01-05T08:30:00Z. To change it, give its name" }
+    expect: { outcome: done, ran: [], message: "deny-all was last written at 2026-01-05T08:30:00Z. To change it, give its name" }
   - name: leaving out the saved spec deletes nothing
     params: { policy: deny-all }
     expect: { outcome: refused, ran: [], asked: [], message: "policy=deny-all, and with its spec as \"saved\" or with delete=true" }
@@ -53,6 +53,14 @@ cases:
       network-policy-differs/latest/all: [{ items: [{ metadata: { name: deny-all, creationTimestamp: "2026-01-05T08:30:00Z" } }] }, {}]
     responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
     expect: { outcome: no-action, ran: [] }
+  - name: an old policy that was edited is suspected, with its editor
+    mode: diagnose
+    answers:
+      all:
+        items:
+          - { metadata: { name: api, creationTimestamp: "2025-06-01T00:00:00Z", lastEdit: { time: "2026-01-05T08:40:00Z", manager: kubectl-edit } } }
+          - { metadata: { name: deny-all, creationTimestamp: "2026-01-05T08:30:00Z" } }
+    expect: { outcome: done, ran: [], message: "api was last written at 2026-01-05T08:40:00Z by kubectl-edit" }
   - name: old policies are not suspected
     params: { recent: 5m }
     expect: { outcome: no-action, ran: [], message: "It has api, deny-all, held." }

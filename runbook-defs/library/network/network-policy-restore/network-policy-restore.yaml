@@ -4,8 +4,8 @@ category: network
 owner: "@platform-sre"
 summary: >-
   Kubernetes keeps no history of policies. With "saved" (the spec from your Git repository or backup), it sets the named
-  policy to that spec. With "delete" it deletes the named policy. With neither it only reports the suspect: the newest
-  policy of the last two hours. Both changes need approval, and an undo restores the previous state. It does not touch
+  policy to that spec. With "delete" it deletes the named policy. With neither it only reports the suspect: the policy
+  that was created or edited last, within two hours. Both changes need approval, and an undo restores the previous state. It does not touch
   quarantines, or policies managed by Argo CD or Flux. It does not test the traffic itself.
 symptoms: [pods cannot reach each other after a change, new default-deny policy, NetworkPolicy was deleted or edited]
 target: cluster
@@ -16,11 +16,11 @@ premise:                                  # checked again after approval; if fal
                               recent: "${params.recent}" }
 parameters:
   namespace: { type: name, description: Where the pods or their peers run }
-  policy: { type: string, default: "", pattern: "([a-z0-9][-a-z0-9.]{0,252})?", description: Its name; empty for the newest }
+  policy: { type: string, default: "", pattern: "([a-z0-9][-a-z0-9.]{0,252})?", description: Its name; empty for the one that was written last }
   saved: { type: text, default: "", max: 8000, pattern: '(?s)(\s*\{.*"podSelector".*\}\s*)?',
            description: "Its good spec as JSON, such as from yq -o=json .spec FILE" }
   delete: { type: bool, default: false, description: Delete the named policy instead }
-  recent: { type: duration, default: 2h, min: 1m, max: 7d, description: A policy that was made within this time is suspected }
+  recent: { type: duration, default: 2h, min: 1m, max: 7d, description: A policy that was created or edited within this time is suspected }
   steady: { type: duration, default: 1m, min: 5s, max: 15m, description: How long to watch that nobody changes it back }
 triggers:
   - source: alertmanager
@@ -49,11 +49,11 @@ decide:
     finish:
       outcome: no-action
       message: >-
-        No NetworkPolicy of ${params.namespace} is new or differs from "saved". It has ${listed(steps.policies.names, "none")}.
-        If one was edited or deleted, specify "policy" and "saved". Otherwise check the peer's namespace and security groups.
+        No NetworkPolicy of ${params.namespace} was written recently or differs from "saved". It has ${listed(steps.policies.names, "none")}.
+        If one was deleted or lost a field, specify "policy" and "saved". Otherwise check the peer's namespace and security groups.
   - id: one
     assert: size(steps.policies.found) <= 1
-    message: ${steps.policies.found.map(p, string(p.metadata.name)).join(", ")} were made together. Give one as "policy".
+    message: ${steps.policies.found.map(p, string(p.metadata.name)).join(", ")} were written together. Give one as "policy".
   - set:                                  # both have both lists of rules, so that none stays from the other
       was: steps.policies.found[?0].orValue({})
       specs: >-
@@ -78,7 +78,8 @@ decide:
       outcome: done
       message: >-
         ${vars.name} ${size(vars.was) == 0 ? "is missing" : params.saved != "" ? "differs from the saved spec" :
-        "restricts pods since " + string(vars.was.?metadata.?creationTimestamp.orValue(""))}. ${params.delete ? "It
+        "was last written at " + string(vars.was.metadata.lastEdit.time)
+        + (vars.was.metadata.lastEdit.manager == "" ? "" : " by " + string(vars.was.metadata.lastEdit.manager))}. ${params.delete ? "It
         would delete it" : params.saved != "" ? "It would set it to the saved spec" : "To change it, give its name as
         policy, and saved or delete=true"}. Policies of ${params.namespace}: ${listed(steps.policies.names, "none")}.
         Check whether the change was meant to keep someone out.

@@ -1,11 +1,11 @@
 block: network-policy-state
 title: Find the NetworkPolicy to set back or to remove
-summary: Without a name, it picks the newest policy if that is recent. It never picks a quarantine policy.
+summary: Without a name, it picks the policy that was created or edited last, if that was recent. It never picks a quarantine policy.
 parameters:
   namespace: { type: name, description: Its namespace }
-  policy: { type: string, description: Its name; empty for the newest }
+  policy: { type: string, description: Its name; empty for the one that was written last }
   saved: { type: text, max: 8000, description: The spec that it should have as JSON; empty if it should not exist }
-  recent: { type: duration, description: A policy that was made within this time is suspected }
+  recent: { type: duration, description: A policy that was created or edited within this time is suspected }
 steps:
   - id: all
     action: kubernetes.list
@@ -17,11 +17,11 @@ steps:
   - set:
       fitting: >-
         steps.all.items.filter(p, !(p.metadata.name in vars.quarantines) && (params.policy != "" ? p.metadata.name == params.policy
-        : timestamp(string(p.metadata.creationTimestamp)) > run.started - params.recent))
-  - set: { newest: 'max([""] + vars.fitting.map(p, string(p.metadata.creationTimestamp)))' }
-  - set: { found: "vars.fitting.filter(p, p.metadata.creationTimestamp == vars.newest)" }
+        : timestamp(string(p.metadata.lastEdit.time)) > run.started - params.recent))
+  - set: { newest: 'max([""] + vars.fitting.map(p, string(p.metadata.lastEdit.time)))' }
+  - set: { found: "vars.fitting.filter(p, p.metadata.lastEdit.time == vars.newest)" }
 outputs:
-  found: vars.found                       # several if they were made in the same second
+  found: vars.found                       # several if they were written in the same second
   names: steps.all.items.map(p, string(p.metadata.name))
   quarantine: params.policy in vars.quarantines || params.policy.startsWith("tasuki-quarantine-")
   differs: 'params.saved == "" ? size(vars.found) > 0 : !vars.found.exists(p, p.?spec.orValue({}) == json(params.saved))'

@@ -5,7 +5,7 @@ given:
     status: { instanceStatuses: [ { instanceState: { name: running }, instanceStatus: { status: impaired } } ] }
     described: { reservations: [ { instances: [ { instanceType: m5.large, imageId: ami-1, rootDeviceType: ebs } ] } ] }
     hardware: {}
-    console: { output: eEtlcm5lbCBwYW5pYyAtIG5vdA== }
+    console: { output: "[  912.4] Kernel panic - not syncing: Fatal exception" }
     stopped: {}
     passes: { instanceStatuses: [ { systemStatus: { status: ok }, instanceStatus: { status: ok } } ] }
 cases:

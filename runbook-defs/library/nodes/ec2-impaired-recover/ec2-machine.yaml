@@ -27,8 +27,8 @@ steps:
     with: { service: ec2, operation: GetConsoleOutput, region: "${params.region}",
             params: { instanceId: "${params.instance}", latest: "${steps.hardware.nitro}" } }
     evidence: The console output, which a stop erases
-    keep:                                 # it is Base64, in which "Kernel panic" has three spellings
-      panic: result.output.matches("S2VybmVsIHBhbmlj|tlcm5lbCBwYW5pY|LZXJuZWwgcGFuaW")
+    keep:
+      panic: result.output.contains("Kernel panic")
 outputs:
   type: steps.described.size
   image: steps.described.image

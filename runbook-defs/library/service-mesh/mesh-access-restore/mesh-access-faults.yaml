@@ -11,8 +11,8 @@ steps:
     keep:
       names: result.items.map(p, string(p.metadata.name))
       recent: >-
-        result.items.filter(p, ([p.metadata.creationTimestamp] + p.metadata.?managedFields.orValue([]).filter(m, has(m.time))
-        .map(m, m.time)).exists(t, timestamp(string(t)) > run.started - params.recent)).map(p, string(p.metadata.name))
+        result.items.map(p, p.metadata).filter(m, timestamp(string(m.lastEdit.time)) > run.started - params.recent)
+        .map(m, string(m.name) + " (" + (m.lastEdit.manager == "" ? "" : string(m.lastEdit.manager) + ", ") + string(m.lastEdit.time) + ")")
   - id: gateways
     action: kubernetes.list
     with: { apiVersion: networking.istio.io/v1beta1, kind: Gateway, limit: 2000 }

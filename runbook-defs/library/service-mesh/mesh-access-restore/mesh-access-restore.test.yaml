@@ -5,7 +5,7 @@ given:
     policies:
       items:
         - { metadata: { name: old, creationTimestamp: "2025-06-01T00:00:00Z" } }
-        - { metadata: { name: api, creationTimestamp: "2025-06-01T00:00:00Z", managedFields: [{ time: "2026-01-05T08:30:00Z" }] } }
+        - { metadata: { name: api, creationTimestamp: "2025-06-01T00:00:00Z", lastEdit: { time: "2026-01-05T08:30:00Z", manager: kubectl-patch } } }
     gateways: {}
     routes: {}
     before: {}
@@ -33,7 +33,7 @@ cases:
       outcome: done
       ran: []
       message: >-
-        recently: api (of 2). Gateways that routes name and that do not exist (KIA1102): shop/gone. Gateways without a Ready pod
+        recently: api (kubectl-patch, 2026-01-05T08:30:00Z) (of 2). Gateways that routes name and that do not exist (KIA1102): shop/gone. Gateways without a Ready pod
         (KIA0302): edge/public. To set one back, specify "object" and "saved"; mesh-traffic-recover suspends a policy.
         Check the graph in Kiali: https://kiali.example.com/console/graph/namespaces/?namespaces=shop
   - name: naming a policy is not enough to change it

@@ -4,8 +4,11 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.Choice;
+import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.answer.ScriptedAnswer;
 import dev.tasuki.catalogue.value.AnswerCompletion;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -195,34 +198,31 @@ final class SimulatedHandlers implements DynamicActivity {
         instanceof Map<?, ?> fields) {
       fields.forEach((field, value) -> output.put(String.valueOf(field), value));
     }
-    if (facts.name().equals("kubernetes.list")
-        && constants.getOrDefault("apiVersion", "").isEmpty()) {
-      output.computeIfPresent("items", (_, items) -> withAskedLabels(items, call));
-    }
+    Map<String, Object> given = asOfAWorker(path, call, facts, output);
     boolean changes = facts.risk().changes();
     ledger.did(path, changes, call.input());
     return kept(
-        new ActionAnswer(output, changes && !Boolean.FALSE.equals(output.get(CHANGED))),
+        new ActionAnswer(
+            new TreeMap<>(given), changes && !Boolean.FALSE.equals(output.get(CHANGED))),
         call,
         facts);
   }
 
-  /** The real list shows only the labels that {@code labelKeys} names. */
-  private static List<?> withAskedLabels(Object items, ActionCall call) {
-    List<?> asked = (List<?>) call.input().getOrDefault("labelKeys", List.of());
-    return ((List<?>) items)
-        .stream()
-            .map(
-                item -> {
-                  Map<Object, Object> shown = new TreeMap<>((Map<?, ?>) item);
-                  if (shown.get("labels") instanceof Map<?, ?> labels) {
-                    Map<Object, Object> named = new TreeMap<>(labels);
-                    named.keySet().retainAll(asked);
-                    shown.put("labels", named);
-                  }
-                  return shown;
-                })
-            .toList();
+  /** Fails the case if no worker could give this answer. */
+  private Map<String, Object> asOfAWorker(
+      String path, ActionCall call, ActionFacts facts, SortedMap<String, Object> output) {
+    Optional<Choice> known =
+        StandardCatalogue.get().find(facts.name()).map(contract -> contract.choose(call.input()));
+    if (!(known.orElse(null) instanceof ContractFacts contract)) {
+      return output;
+    }
+    ScriptedAnswer answer = ScriptedAnswer.of(path, contract, call.input(), output);
+    if (!answer.refusals().isEmpty()) {
+      answer.refusals().forEach(refusal -> ledger.failure(refusal.english()));
+      stop.run();
+      throw failure(facts, RunbookError.TARGET_INVALID, "the test has no answer for it");
+    }
+    return answer.output();
   }
 
   /** As the real handlers reduce what they were answered; the run itself asks for the evidence. */

@@ -8,20 +8,17 @@ import dev.tasuki.catalogue.aws.operation.AwsShape;
 import dev.tasuki.catalogue.aws.operation.AwsShape.Member;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Rewrites parameters and answers member by member, at any depth. */
 final class ShapedValues {
   private final AwsService service;
   private final boolean forWaiter;
-  private final Function<Object, Optional<Object>> ofSecret;
+  private final UnaryOperator<Object> ofSecret;
 
-  private ShapedValues(
-      AwsCall call, boolean forWaiter, Function<Object, Optional<Object>> ofSecret) {
+  private ShapedValues(AwsCall call, boolean forWaiter, UnaryOperator<Object> ofSecret) {
     this.service = AwsServices.of(call.service());
     this.forWaiter = forWaiter;
     this.ofSecret = ofSecret;
@@ -31,20 +28,15 @@ final class ShapedValues {
     return AwsServices.of(call.service()).operation(call.operation());
   }
 
-  static SortedMap<String, Object> withoutSecrets(AwsCall call, Map<String, Object> answer) {
-    return new ShapedValues(call, false, _ -> Optional.empty())
-        .structure(operation(call).output(), answer);
-  }
-
   /** With the names of AWS's documentation, and every list: waiters take their lengths. */
   static SortedMap<String, Object> withApiNames(AwsCall call, Map<String, Object> answer) {
-    return new ShapedValues(call, true, Optional::of).structure(operation(call).output(), answer);
+    return new ShapedValues(call, true, value -> value).structure(operation(call).output(), answer);
   }
 
   /** The request with each text of a secret parameter replaced. */
   static AwsCall withSecrets(AwsCall call, UnaryOperator<String> resolving) {
     SortedMap<String, Object> params =
-        new ShapedValues(call, false, value -> Optional.of(texts(value, resolving)))
+        new ShapedValues(call, false, value -> texts(value, resolving))
             .structure(operation(call).input(), call.params());
     return AwsCall.of(call.service(), call.operation(), params).inRegion(call.region());
   }
@@ -63,7 +55,7 @@ final class ShapedValues {
           if (member == null) {
             rewritten.put(name.toString(), value);
           } else if (member.secret()) {
-            ofSecret.apply(value).ifPresent(other -> rewritten.put(name(member), other));
+            rewritten.put(name(member), ofSecret.apply(value));
           } else {
             rewritten.put(name(member), value(member.shape(), value));
           }

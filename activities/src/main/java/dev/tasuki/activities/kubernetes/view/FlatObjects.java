@@ -1,7 +1,7 @@
 package dev.tasuki.activities.kubernetes.view;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import dev.tasuki.catalogue.answer.WholeObjects;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.object.CustomObject;
 import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
@@ -34,7 +34,6 @@ import java.util.function.Predicate;
 
 /** Makes the flat record that runbooks see of what the API server gives. */
 public final class FlatObjects {
-  private static final int ANNOTATION = 1024;
 
   private FlatObjects() {}
 
@@ -102,23 +101,6 @@ public final class FlatObjects {
 
   /** The whole of an object, without what could be a credential and what is too long to read. */
   public static CustomObject custom(String apiVersion, String kind, ObjectNode object) {
-    // Items of a list do not say what they are, and by that Secrets are known.
-    object.put("apiVersion", apiVersion).put("kind", kind);
-    ObjectNode shown = (ObjectNode) CredentialMasking.in(object);
-    if (shown.get("metadata") instanceof ObjectNode metadata) {
-      metadata.remove("managedFields");
-      if (metadata.get("annotations") instanceof ObjectNode annotations) {
-        annotations
-            .properties()
-            .forEach(note -> note.setValue(TextNode.valueOf(cut(note.getValue().asText()))));
-      }
-    }
-    return new CustomObject(Json.tree(shown));
-  }
-
-  private static String cut(String text) {
-    return text.length() <= ANNOTATION
-        ? text
-        : text.substring(0, ANNOTATION) + "… (cut: it has %d characters)".formatted(text.length());
+    return new CustomObject(Json.tree(WholeObjects.shown(apiVersion, kind, object)));
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.activities.kubernetes.view;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.catalogue.answer.CredentialMasking;
 import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.HashSet;

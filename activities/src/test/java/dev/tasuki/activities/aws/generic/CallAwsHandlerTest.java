@@ -4,6 +4,7 @@ import static dev.tasuki.activities.dispatch.RefusedCalls.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activities.aws.QueuedAws;
 import dev.tasuki.activities.aws.call.AwsAnswer;
@@ -17,6 +18,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.catalogue.Fidelity;
+import dev.tasuki.catalogue.answer.AwsAnswers;
 import dev.tasuki.catalogue.aws.CallAws.Input;
 import dev.tasuki.catalogue.aws.operation.AwsOperation;
 import dev.tasuki.catalogue.aws.operation.AwsService;
@@ -101,9 +103,9 @@ class CallAwsHandlerTest {
     // Also without the type, which ends where shapes recurse.
     AwsCall plain = AwsCall.of("ecs", describe.operation(), describe.params());
     AwsAnswer whole = aws.calls().read(new RecordingAttempt(call(describe)), plain);
-    assertThat(Json.write(ShapedValues.withoutSecrets(plain, whole.fields())))
-        .contains("KEY")
-        .doesNotContain("hush");
+    ObjectNode shown = Json.mapper().valueToTree(whole.fields());
+    AwsAnswers.show("ecs", describe.operation(), shown);
+    assertThat(shown.toString()).contains("KEY").doesNotContain("hush");
   }
 
   @Test

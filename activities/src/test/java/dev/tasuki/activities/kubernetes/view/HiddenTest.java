@@ -3,6 +3,7 @@ package dev.tasuki.activities.kubernetes.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.answer.CredentialMasking;
 import dev.tasuki.values.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * An object of a custom resource: the whole of it as the API server gives it, but for {@code
- * metadata.managedFields}, what could be a credential (hidden), and long annotations (cut).
+ * An object of a custom resource: the whole of it, as {@link
+ * dev.tasuki.catalogue.answer.WholeObjects} shows it.
  */
 public record CustomObject(@JsonValue SortedMap<String, Object> object)
     implements KubernetesObject {

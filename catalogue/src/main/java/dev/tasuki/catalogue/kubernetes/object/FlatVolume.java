@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.TypeName;
 @TypeName("kubernetes.PersistentVolume")
 public record FlatVolume(
     @JsonUnwrapped ObjectHead head,
-    @Describe(value = "Available, Bound, Released or Failed.", example = "Bound")
+    @Describe(value = "Pending, Available, Bound, Released or Failed.", example = "Bound")
         @Bounds(max = "32")
         String phase,
     @Describe(
@@ -19,7 +19,7 @@ public record FlatVolume(
         String claim,
     @Describe(value = "Its StorageClass.", example = "gp3") @Bounds(max = "253")
         String storageClass,
-    @Describe(value = "Delete or Retain.", example = "Delete") @Bounds(max = "32")
+    @Describe(value = "Delete, Retain or Recycle.", example = "Delete") @Bounds(max = "32")
         String reclaimPolicy,
     @Describe(
             value = "How its driver names it, such as an EBS volume id.",

@@ -1,4 +1,4 @@
-package dev.tasuki.activities.kubernetes.view;
+package dev.tasuki.catalogue.answer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -13,9 +13,12 @@ import java.util.regex.Pattern;
  * like credentials; and copies of whole objects in annotations. The structure stays, so that one
  * sees what there is.
  */
-final class CredentialMasking {
+public final class CredentialMasking {
   /** What stands in the place of a value. */
-  static final String MARK = "(hidden)";
+  public static final String MARK = "(hidden)";
+
+  /** A longer annotation of a Secret may be a copy of it. */
+  private static final int SECRET_ANNOTATION = 512;
 
   private static final Pattern ENVIRONMENT =
       Pattern.compile("(?:.*[a-z])?(?:env|Env|envs|Envs|(?:env|Env)(?:Vars?|ironment))");
@@ -36,7 +39,7 @@ final class CredentialMasking {
   }
 
   /** A copy in which every such value is {@link #MARK}. */
-  static JsonNode in(JsonNode object) {
+  public static JsonNode in(JsonNode object) {
     return in(object, (path, value) -> MARK);
   }
 
@@ -45,7 +48,7 @@ final class CredentialMasking {
    *
    * @param mask of the path and the value
    */
-  static JsonNode in(JsonNode object, BiFunction<String, JsonNode, String> mask) {
+  public static JsonNode in(JsonNode object, BiFunction<String, JsonNode, String> mask) {
     return new CredentialMasking(mask).seen("", "", object);
   }
 
@@ -106,7 +109,7 @@ final class CredentialMasking {
               boolean hide =
                   COPY.matcher(name).matches()
                       || CREDENTIAL_ANNOTATION.matcher(name).matches()
-                      || (secret && field.getValue().asText().length() > FlatFields.TEXT);
+                      || (secret && field.getValue().asText().length() > SECRET_ANNOTATION);
               copy.set(name, hide ? whole(at, field.getValue()) : seen(at, "", field.getValue()));
             });
     return copy;

@@ -1,0 +1,97 @@
+package dev.tasuki.catalogue.answer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.catalogue.ContractFacts;
+import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+
+/**
+ * A test's answer as a worker would give it. What the handler adds or sorts is added and sorted.
+ * What it would remove, mask, decode or cut is refused: a runbook that needs it cannot work.
+ *
+ * @param refusals empty if the action can give this answer
+ */
+public record ScriptedAnswer(SortedMap<String, Object> output, List<Text> refusals) {
+  private static final Comparator<JsonNode> BY_NAME =
+      Comparator.comparing((JsonNode item) -> head(item).path("namespace").asText())
+          .thenComparing(item -> head(item).path("name").asText());
+
+  /**
+   * The answer to one call.
+   *
+   * @param step its path, for the refusals
+   * @param completed with every field of its type
+   */
+  public static ScriptedAnswer of(
+      String step, ContractFacts facts, Map<String, Object> input, Map<String, Object> completed) {
+    ObjectNode answer = Json.mapper().valueToTree(completed);
+    JsonNode call = Json.mapper().valueToTree(input);
+    Refusals refusals = new Refusals(step, facts.action());
+    switch (facts.action()) {
+      case "aws.call" ->
+          new ScriptedAwsAnswer(
+                  call.path("service").asText(),
+                  call.path("operation").asText(),
+                  limit(facts, call),
+                  refusals)
+              .adapt(answer);
+      case "kubernetes.get" -> whole("", answer, call, refusals);
+      case "kubernetes.list" -> list(answer.withArray("/items"), facts, call, refusals);
+      default -> {}
+    }
+    new ScriptedFields(facts.action(), refusals).check("", facts.schema().outputs(), answer);
+    return new ScriptedAnswer(Json.tree(answer), refusals.all());
+  }
+
+  private static void list(ArrayNode items, ContractFacts facts, JsonNode call, Refusals refusals) {
+    if (items.size() > limit(facts, call)) {
+      refusals.add("answer.fails-over-limit", "items", items.size(), limit(facts, call));
+    }
+    List<String> asked = call.path("labelKeys").valueStream().map(JsonNode::asText).toList();
+    for (int i = 0; i < items.size(); i++) {
+      if (items.get(i) instanceof ObjectNode item) {
+        whole("items[" + i + "]", item, call, refusals);
+        if (!isWhole(call) && item.get("labels") instanceof ObjectNode labels) {
+          labels.retain(asked);
+        }
+      }
+    }
+    List<JsonNode> sorted = items.valueStream().sorted(BY_NAME).toList();
+    items.removeAll().addAll(sorted);
+  }
+
+  private static void whole(String path, ObjectNode object, JsonNode call, Refusals refusals) {
+    if (isWhole(call)) {
+      ObjectNode shown =
+          WholeObjects.shown(call.path("apiVersion").asText(), call.path("kind").asText(), object);
+      refusals.differences(path, object, shown);
+      object.setAll(shown);
+    }
+  }
+
+  private static boolean isWhole(JsonNode call) {
+    return !call.path("apiVersion").asText().isEmpty();
+  }
+
+  private static JsonNode head(JsonNode item) {
+    return item.has("metadata") ? item.path("metadata") : item;
+  }
+
+  private static long limit(ContractFacts facts, JsonNode call) {
+    return call.path("limit")
+        .asLong(
+            facts
+                .schema()
+                .input("limit")
+                .flatMap(ContractSchema.Input::preset)
+                .map(Long::valueOf)
+                .orElse(Long.MAX_VALUE));
+  }
+}
