@@ -26,7 +26,7 @@ notWideOpen.message: saved の spec は 80 と 443 以外のポートをイン�
 finding.message: >-
   ${vars.name} ${size(vars.was) == 0 ? "は存在しません" : params.saved != "" ? "は saved の spec と異なります"
   : "の最終更新: " + string(vars.was.metadata.lastEdit.time)
-  + (vars.was.metadata.lastEdit.manager == "" ? "" : "（" + string(vars.was.metadata.lastEdit.manager) + "）")}。
+  + (vars.was.metadata.lastEdit.manager == "" ? "" : "、更新者: " + string(vars.was.metadata.lastEdit.manager))}。
   ${params.delete ? "実行すると削除します" : params.saved != "" ? "実行すると saved の spec に戻します"
   : "変更するには、policy に名前を指定し、saved または delete=true を指定してください"}。
   ${params.namespace} のポリシー: ${listed(steps.policies.names, "なし")}。意図的な遮断でないか確認してください。

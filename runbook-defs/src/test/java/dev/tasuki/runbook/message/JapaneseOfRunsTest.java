@@ -55,7 +55,8 @@ class JapaneseOfRunsTest {
 
   /** Fakes speak as the systems that they simulate. */
   private static final Pattern PLAYS_OTHERS =
-      Pattern.compile("/sandbox/(alert|aws|controlplane|kubernetes|slack|systems|scenario)/");
+      Pattern.compile(
+          "/sandbox/(alert|aws|controlplane|kubernetes|recorded|slack|systems|scenario)/");
 
   /** Command lines, options, headers, queries, formats of times, patterns, markup and scripts. */
   private static final Pattern FOR_PROGRAMS =

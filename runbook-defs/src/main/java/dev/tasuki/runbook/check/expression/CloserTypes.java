@@ -64,10 +64,16 @@ public final class CloserTypes {
               structure(
                   METADATA,
                   Map.of(
-                      "name", TEXT,
-                      "uid", TEXT,
-                      "resourceVersion", TEXT,
-                      "creationTimestamp", TEXT))));
+                      "name",
+                      TEXT,
+                      "uid",
+                      TEXT,
+                      "resourceVersion",
+                      TEXT,
+                      "creationTimestamp",
+                      TEXT,
+                      "lastEdit",
+                      structure("the last edit", Map.of("time", TEXT, "manager", TEXT))))));
 
   private static final String CUSTOM_LIST = "kubernetes.ListOfCustom";
   private static final int MOST_DEFINITIONS = 50;

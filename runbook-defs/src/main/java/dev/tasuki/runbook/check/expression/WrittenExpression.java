@@ -18,7 +18,8 @@ final class WrittenExpression {
           new TextComparedAsText(),
           new WordsExist(),
           new OptionalsOpened(),
-          new CustomFieldsOpened());
+          new CustomFieldsOpened(),
+          new RemovedFieldsUnread());
 
   private final Subject subject;
   private final Scalar scalar;
