@@ -14,6 +14,7 @@ import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
 import dev.tasuki.sandbox.kubernetes.Manifests;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.recorded.RecordedStatus;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -137,9 +138,7 @@ final class LostAnswersIT {
       cluster.create(CORE + "pods", pod(pod));
       assertThat(Await.until(PATIENCE, () -> phase(cluster, pod).equals("Running"))).isTrue();
     }
-    cluster.change(
-        CORE + "pods/evicted/status",
-        pod -> pod.withObject("/status").put("phase", "Failed").put("reason", "Evicted"));
+    cluster.change(CORE + "pods/evicted/status", RecordedStatus.named("pod/evicted")::giveTo);
   }
 
   private static Map<String, Object> custom(

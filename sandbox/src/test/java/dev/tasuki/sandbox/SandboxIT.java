@@ -89,9 +89,9 @@ class SandboxIT {
                           && sandbox.kubernetes().nodes().stream()
                               .allMatch(
                                   node ->
-                                      node.at("/status/conditions/0/status")
-                                          .asText()
-                                          .equals("True"))))
+                                      node.at("/status/conditions")
+                                          .findValuesAsText("reason")
+                                          .contains("KubeletReady"))))
           .isTrue();
     }
   }

@@ -4,6 +4,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.recorded.KwokTemplates;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
@@ -44,7 +45,8 @@ final class Components {
         List.of("audit-policy.yaml", "stages.yaml", "logs.yaml", "containers.yaml")) {
       Files.writeString(
           folder.resolve(file),
-          ResourceText.of(Components.class, file).replace("FOLDER", folder.toString()));
+          KwokTemplates.fill(ResourceText.of(Components.class, file))
+              .replace("FOLDER", folder.toString()));
     }
     Files.writeString(containerLog(), "");
   }

@@ -3,6 +3,7 @@ package dev.tasuki.sandbox.controlplane;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
+import dev.tasuki.sandbox.recorded.RecordedStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,12 +16,6 @@ import java.util.TreeMap;
 final class SimulatedNodes implements RunningCluster {
   private static final String NODES = "/api/v1/nodes";
   private static final String UNHEALTHY = "tasuki.dev/unhealthy";
-  private static final Map<String, String> NOT_READY =
-      Map.of(
-          "type", "Ready",
-          "status", "False",
-          "reason", "KubeletNotReady",
-          "message", "container runtime network not ready");
 
   private final ControlPlane plane;
   private final ApiServer api;
@@ -53,11 +48,12 @@ final class SimulatedNodes implements RunningCluster {
     Map<String, Object> annotations = new TreeMap<>();
     // kwok leaves a node alone that has it, and fixes it when it is gone.
     annotations.put(UNHEALTHY, ready ? null : "true");
-    api.merge(NODES + "/" + name, Map.of("metadata", Map.of("annotations", annotations)));
+    JsonNode node =
+        api.merge(NODES + "/" + name, Map.of("metadata", Map.of("annotations", annotations)));
     if (!ready) {
       api.merge(
           NODES + "/" + name + "/status",
-          Map.of("status", Map.of("conditions", List.of(NOT_READY))));
+          Map.of("status", RecordedStatus.named("node/not-ready").of(node)));
     }
   }
 

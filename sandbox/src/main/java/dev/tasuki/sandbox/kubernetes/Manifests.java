@@ -1,7 +1,9 @@
 package dev.tasuki.sandbox.kubernetes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.sandbox.recorded.RecordedStatus;
 import dev.tasuki.values.json.Json;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -35,26 +37,19 @@ public final class Manifests {
         .put("node.kubernetes.io/instance-type", "m5.large")
         .put("topology.kubernetes.io/zone", zone);
     node.putObject("spec").put("providerID", "aws:///" + zone + "/" + instance);
-    ObjectNode status = node.putObject("status");
-    status.putObject("capacity").put("cpu", "2").put("memory", "8Gi").put("pods", "29");
-    status.putObject("nodeInfo").put("kubeletVersion", "v1.35.4").put("operatingSystem", "linux");
-    status.putArray("addresses").addObject().put("type", "InternalIP").put("address", "10.0.0.1");
+    for (String size : List.of("capacity", "allocatable")) {
+      node.withObject("/status")
+          .putObject(size)
+          .put("cpu", "2")
+          .put("memory", "8Gi")
+          .put("pods", "29");
+    }
     readiness(node, true);
     return node;
   }
 
   public static void readiness(ObjectNode node, boolean ready) {
-    node.withObject("/status")
-        .putArray("conditions")
-        .addObject()
-        .put("type", "Ready")
-        .put("status", ready ? "True" : "False")
-        .put("reason", ready ? "KubeletReady" : "KubeletNotReady")
-        .put(
-            "message",
-            ready
-                ? "kubelet is posting ready status"
-                : "container runtime network not ready: cni plugin not initialized");
+    RecordedStatus.named(ready ? "node/ready" : "node/not-ready").giveTo(node);
   }
 
   /** A Deployment's ReplicaSet; the fake keeps the Deployment itself out of it. */
@@ -115,13 +110,11 @@ public final class Manifests {
         .addObject()
         .put("name", "main")
         .put("image", "registry.example/" + Fields.name(owner) + ":1");
-    pod.putObject("status").put("phase", "Pending");
+    RecordedStatus.named("pod/pending").giveTo(pod);
     return pod;
   }
 
   static void running(ObjectNode pod) {
-    ObjectNode status = pod.withObject("/status");
-    status.put("phase", "Running");
-    status.putArray("conditions").addObject().put("type", "Ready").put("status", "True");
+    RecordedStatus.named("pod/ready").giveTo(pod);
   }
 }

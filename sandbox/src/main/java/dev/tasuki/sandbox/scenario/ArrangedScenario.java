@@ -1,11 +1,13 @@
 package dev.tasuki.sandbox.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxContacts;
 import dev.tasuki.sandbox.aws.FakeAws;
 import dev.tasuki.sandbox.controlplane.ClusterEditor;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.recorded.RecordedStatus;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +81,16 @@ final class ArrangedScenario {
         WatchedValues seen = values.with("it", item);
         if (seen.holds(controller.when())) {
           String path = editor().pathOf(list, item);
-          controller.status().ifPresent(status -> editor().patchStatus(path, seen.fill(status)));
+          controller
+              .status()
+              .ifPresent(
+                  status ->
+                      editor()
+                          .patchStatus(
+                              path,
+                              status.isTextual()
+                                  ? recorded(status, controller).patchOf(item)
+                                  : seen.fill(status)));
           controller.patch().ifPresent(patch -> editor().patch(path, seen.fill(patch)));
           controller.then().forEach(step -> arrange(step, seen));
         }
@@ -110,12 +121,12 @@ final class ArrangedScenario {
 
   private void arrange(FailureScenario.Arrangement step, WatchedValues seen) {
     JsonNode with = step.with().orElse(Json.mapper().createObjectNode());
-    step.apply().ifPresent(object -> editor().apply(seen.fill(object)));
+    step.apply().ifPresent(object -> editor().apply(withRecordedStatus(seen.fill(object))));
     step.patch()
         .map(seen::text)
         .ifPresent(
             path -> {
-              if (!editor().patch(path, seen.fill(with))) {
+              if (!editor().patch(path, withRecordedStatus(path, seen.fill(with)))) {
                 throw new IllegalStateException("nothing to patch at " + path);
               }
             });
@@ -123,6 +134,29 @@ final class ArrangedScenario {
     step.operation().ifPresent(operation -> seen.call(operation, with));
     step.await().ifPresent(this::await);
     step.set().forEach((name, expression) -> values.fixed().put(name, seen.evaluate(expression)));
+  }
+
+  private static RecordedStatus recorded(JsonNode name, FailureScenario.Reaction controller) {
+    RecordedStatus status = RecordedStatus.named(name.asText());
+    return controller.restarts().map(status::restarts).orElse(status);
+  }
+
+  private static JsonNode withRecordedStatus(JsonNode object) {
+    if (object.path("status").isTextual()) {
+      RecordedStatus.named(object.path("status").asText()).giveTo((ObjectNode) object);
+    }
+    return object;
+  }
+
+  private JsonNode withRecordedStatus(String path, JsonNode patch) {
+    if (patch.path("status").isTextual()) {
+      RecordedStatus status = RecordedStatus.named(patch.path("status").asText());
+      values
+          .cluster()
+          .find(path)
+          .ifPresent(object -> ((ObjectNode) patch).set("status", status.patchOf(object)));
+    }
+    return patch;
   }
 
   private void await(String condition) {

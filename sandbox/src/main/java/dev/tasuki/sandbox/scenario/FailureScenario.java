@@ -46,11 +46,17 @@ public record FailureScenario(
       Optional<String> await,
       SortedMap<String, String> set) {}
 
-  /** What a controller that the sandbox lacks would do to each object of a list. */
+  /**
+   * What a controller that the sandbox lacks would do to each object of a list.
+   *
+   * @param status its fields, or the name of a recorded status
+   * @param restarts of the container of a recorded status
+   */
   public record Reaction(
       String each,
       String when,
-      Optional<ObjectNode> status,
+      Optional<JsonNode> status,
+      Optional<Integer> restarts,
       Optional<ObjectNode> patch,
       List<Arrangement> then) {}
 

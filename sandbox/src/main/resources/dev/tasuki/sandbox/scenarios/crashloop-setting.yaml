@@ -24,11 +24,8 @@ arrange:
 controllers:                              # its kubelet
   - each: /api/v1/namespaces/setting-$ROUND/pods
     when: vars.it.metadata.name == vars.pod && vars.it.status.containerStatuses[0].ready
-    status:
-      conditions: [{ type: Ready, status: "False" }]
-      containerStatuses:
-        - { name: api, image: "registry.example/api:1.7", imageID: "", ready: false, restartCount: 3,
-            state: { waiting: { reason: CrashLoopBackOff } }, lastState: { terminated: { exitCode: 1, finishedAt: "${now}" } } }
+    status: pod/crash-loop
+    restarts: 3
 params: { namespace: setting-$ROUND, workload: Deployment/api, setting: api/POOL, value: "20", steady: 5s }
 finding: [api/POOL, has another value]
 kill-at: patch configmaps

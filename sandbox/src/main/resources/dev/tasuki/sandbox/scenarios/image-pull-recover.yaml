@@ -20,25 +20,18 @@ arrange:
   - await: vars.api.status.readyReplicas == 2
   - set: { pod: "vars.pods.items[0].metadata.name" }
   - await: vars.api.status.readyReplicas == 1
-controllers:                              # the kubelets
+controllers:                              # its kubelet
   - each: /api/v1/namespaces/pull-$ROUND/pods
     when: vars.it.metadata.name == vars.pod && vars.it.status.containerStatuses[0].ready
-    status:
-      conditions: [{ type: Ready, status: "False" }]
-      containerStatuses:
-        - { name: api, image: "registry.example/api:1.7", imageID: "", ready: false, restartCount: 0,
-            state: { waiting: { reason: ErrImagePull, message: "registry.example/api:1.7: not found" } } }
+    status: pod/image-pull-error
   - each: /api/v1/namespaces/pull-$ROUND/pods
     when: vars.it.metadata.name != vars.pod && vars.it.status.containerStatuses[0].imageID == ""
-    status:
-      containerStatuses:
-        - { name: api, image: "registry.example/api:1.7", imageID: "registry.example/api@sha256:2c26b46b", ready: true,
-            restartCount: 0, state: { running: {} } }
+    status: pod/ready
 alert: { name: KubeContainerWaiting, labels: { namespace: pull-$ROUND, pod: "${vars.pod}", reason: ErrImagePull } }
-finding: ["It would set registry.example/api:1.7@sha256:2c26b46b"]
+finding: ["It would set registry.example/api:1.7@sha256:038d64929952cdd0bf339228a518241cc08643386b771da8df028bda8ecd9aaf"]
 params: { steady: 5s }
 recovered:
-  - vars.api.spec.template.spec.containers[0].image.endsWith("@sha256:2c26b46b")
+  - vars.api.spec.template.spec.containers[0].image.endsWith("@sha256:038d64929952cdd0bf339228a518241cc08643386b771da8df028bda8ecd9aaf")
   - vars.api.status.readyReplicas == 2
 undo:
   at: patch deployments

@@ -16,7 +16,7 @@ arrange:
         annotations: { tasuki.dev/unhealthy: "true" }
         labels: { karpenter.sh/nodepool: general }
       spec: { providerID: "aws:///ap-northeast-1a/i-0123456789abcdef0" }
-      status: { conditions: [{ type: Ready, status: Unknown, lastTransitionTime: "${now}" }] }
+      status: node/lost
 controllers:
   - each: /apis/karpenter.sh/v1/nodeclaims
     when: has(vars.it.metadata.deletionTimestamp)

@@ -16,7 +16,7 @@ arrange:
       kind: Node
       metadata: { name: dead-$ROUND, labels: { topology.kubernetes.io/zone: ap-northeast-1a }, annotations: { tasuki.dev/unhealthy: "true" } }
       spec: { providerID: "aws:///ap-northeast-1a/${vars.started.Instances[0].InstanceId}" }
-      status: { conditions: [{ type: Ready, status: Unknown }] }
+      status: node/lost
   - apply:
       apiVersion: storage.k8s.io/v1
       kind: VolumeAttachment

@@ -11,7 +11,7 @@ arrange:
   - patch: /api/v1/nodes/${vars.node}
     with: { metadata: { annotations: { tasuki.dev/unhealthy: "true" }, labels: { eks.amazonaws.com/nodegroup: web } } }
   - patch: /api/v1/nodes/${vars.node}/status
-    with: { status: { conditions: [{ type: Ready, status: "False", reason: KubeletNotReady, lastTransitionTime: "${now}" }] } }
+    with: { status: node/not-ready }
 controllers:                              # EKS labels the new node
   - each: /api/v1/nodes?labelSelector=%21eks.amazonaws.com/nodegroup
     when: "!(vars.it.metadata.name in vars.old)"
@@ -33,4 +33,4 @@ afterwards:                               # the new node, or after an undo the u
   - patch: /api/v1/nodes/${vars.new}
     with: { metadata: { annotations: { tasuki.dev/unhealthy: null }, labels: { eks.amazonaws.com/nodegroup: null } } }
   - patch: /api/v1/nodes/${vars.new}/status
-    with: { status: { conditions: [{ type: Ready, status: "True", reason: KubeletReady, lastTransitionTime: "${now}" }] } }
+    with: { status: node/ready }

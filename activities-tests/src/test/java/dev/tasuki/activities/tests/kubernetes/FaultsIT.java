@@ -242,8 +242,8 @@ class FaultsIT {
   @Test
   void aPodWhoseDeletionLostItsAnswerIsCountedOnce() {
     for (Fault fault : List.of(new Fault.Cut(false), new Fault.Cut(true))) {
-      shop.endedPod("evicted-1", "Failed");
-      shop.endedPod("evicted-2", "Failed");
+      shop.endedPod("evicted-1", "pod/evicted");
+      shop.endedPod("evicted-2", "pod/evicted");
 
       Outcome<PrunePods.Output> pruned =
           lost(

@@ -119,7 +119,7 @@ class InspectWorkloadIT {
             it.getMetadata()
                 .getAnnotations()
                 .put("argocd.argoproj.io/tracking-id", "team_shop:apps/DaemonSet:shop/agent"));
-    shop.endedPod("report", "Failed");
+    shop.endedPod("report", "pod/evicted");
 
     Output deployed = once("Application/shop", Output::done);
     Output evicted = read("Node/" + shop.node(1));

@@ -10,6 +10,7 @@ import dev.tasuki.catalogue.kubernetes.ForceDeletePod;
 import dev.tasuki.catalogue.kubernetes.PrunePods;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources;
 import dev.tasuki.catalogue.kubernetes.workload.StartCronJob;
+import dev.tasuki.sandbox.recorded.RecordedStatus;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -51,9 +52,9 @@ class PodHandlersIT {
 
   @Test
   void podsThatHaveEndedAreDeletedOnceAndNoOthers() {
-    shop.endedPod("evicted-1", "Failed");
-    shop.endedPod("evicted-2", "Failed");
-    shop.endedPod("done", "Succeeded");
+    shop.endedPod("evicted-1", "pod/evicted");
+    shop.endedPod("evicted-2", "pod/evicted");
+    shop.endedPod("done", "pod/completed");
     shop.barePod("runs", 1, "", "");
     job();
     shop.await(
@@ -83,10 +84,10 @@ class PodHandlersIT {
 
   @Test
   void onePodMoreVoidsTheApprovalAndOneThatIsTooYoungStays() {
-    shop.endedPod("evicted-1", "Failed");
+    shop.endedPod("evicted-1", "pod/evicted");
     HandlersOnCluster handlers = onCluster.handlersOf(PrunePods.CONTRACT);
     Look look = handlers.look(PrunePods.CONTRACT, prune(false));
-    shop.endedPod("evicted-2", "Failed");
+    shop.endedPod("evicted-2", "pod/evicted");
 
     assertStale(
         () -> handlers.act(PrunePods.CONTRACT, prune(false), RealAttempt.approved(look.facts())));
@@ -157,12 +158,7 @@ class PodHandlersIT {
     shop.edit(
         shop.client().nodes().withName(shop.node(1)),
         node -> node.getMetadata().getAnnotations().put("tasuki.dev/unhealthy", "yes"));
-    shop.editStatus(
-        shop.client().nodes().withName(shop.node(1)),
-        node ->
-            node.getStatus().getConditions().stream()
-                .filter(condition -> condition.getType().equals("Ready"))
-                .forEach(condition -> condition.setStatus("Unknown")));
+    shop.give(shop.client().nodes().withName(shop.node(1)), RecordedStatus.named("node/lost"));
   }
 
   @Test

@@ -10,7 +10,7 @@ import dev.tasuki.catalogue.kubernetes.workload.Restart.Input;
 import dev.tasuki.catalogue.kubernetes.workload.Restart.Output;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.problem.RunbookError;
-import io.fabric8.kubernetes.api.model.PodStatus;
+import dev.tasuki.sandbox.recorded.RecordedStatus;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import java.time.Duration;
 import java.util.List;
@@ -47,19 +47,8 @@ class RestartHandlerIT {
     return live();
   }
 
-  /** Gives it the status that a kubelet wrote of a pod that crashes ten seconds after its start. */
   private void crash(String pod) {
-    PodStatus recorded =
-        shop.client()
-            .getKubernetesSerialization()
-            .unmarshal(
-                RestartHandlerIT.class.getResourceAsStream("crashes-late.json"), PodStatus.class);
-    shop.editStatus(
-        shop.pod(pod),
-        it -> {
-          it.getStatus().setConditions(recorded.getConditions());
-          it.getStatus().setContainerStatuses(recorded.getContainerStatuses());
-        });
+    shop.give(shop.pod(pod), RecordedStatus.named("pod/crash-loop-exited").restarts(1));
   }
 
   /** Each pod but these crashes once the handler has seen it Ready. */

@@ -2,8 +2,10 @@ package dev.tasuki.activities.tests.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.recorded.RecordedStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -13,9 +15,13 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.PodResource;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -176,16 +182,11 @@ final class Shop
             .formatted(name, name, moreMetadata, node(node), moreSpec));
   }
 
-  /** A pod of no controller that has come to this end, as a kubelet tells it. */
-  void endedPod(String name, String phase) {
+  /** A pod of no controller that has come to an end, such as {@code pod/evicted}. */
+  void endedPod(String name, String status) {
     barePod(name, 1, "", "");
     await(() -> runs(pod(name).get()));
-    editStatus(
-        pod(name),
-        read -> {
-          read.getStatus().setPhase(phase);
-          read.getStatus().setReason("Evicted");
-        });
+    give(pod(name), RecordedStatus.named(status));
   }
 
   void budget(String app, int minAvailable) {
@@ -273,6 +274,17 @@ final class Shop
                   change.accept(read);
                   return read;
                 }));
+  }
+
+  /** Writes a recorded status, as the kubelet would. */
+  <T> void give(Resource<T> object, RecordedStatus status) {
+    KubernetesSerialization json = client().getKubernetesSerialization();
+    ObjectNode now = json.convertValue(object.get(), ObjectNode.class);
+    object
+        .subresource("status")
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            json.asJson(Map.of("status", status.patchOf(now))));
   }
 
   /** Sends a change that reads first until nobody else wrote in between. */

@@ -32,6 +32,7 @@ import dev.tasuki.catalogue.kubernetes.workload.SetResources;
 import dev.tasuki.catalogue.kubernetes.workload.StartCronJob;
 import dev.tasuki.configuration.targets.Guarded;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.sandbox.recorded.RecordedStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +138,7 @@ class UntouchableIT {
             .formatted(APP, OURS));
     var pod = SHOP.pod(APP);
     SHOP.await(() -> Shop.runs(pod.get()));
-    SHOP.editStatus(pod, read -> read.getStatus().setPhase("Succeeded"));
+    SHOP.give(pod, RecordedStatus.named("pod/completed"));
     SHOP.create(
         """
         apiVersion: certificates.k8s.io/v1

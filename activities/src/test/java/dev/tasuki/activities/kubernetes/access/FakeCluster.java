@@ -71,11 +71,7 @@ public final class FakeCluster implements KubernetesClients, AutoCloseable {
     node.putObject("spec")
         .put("unschedulable", cordoned)
         .put("providerID", "aws:///eu-west-1a/i-0123456789abcdef0");
-    node.putObject("status")
-        .putArray("conditions")
-        .addObject()
-        .put("type", "Ready")
-        .put("status", "False");
+    node.set("status", Recordings.status("node/not-ready"));
     nodes.put(name, node);
     return node;
   }
@@ -84,7 +80,7 @@ public final class FakeCluster implements KubernetesClients, AutoCloseable {
   public synchronized ObjectNode pod(String name) {
     ObjectNode pod = object("Pod", "shop", name);
     pod.putObject("spec").put("nodeName", "n1");
-    pod.putObject("status").put("phase", "Running");
+    pod.set("status", Recordings.status("pod/ready"));
     owner(pod, "ReplicaSet", "api");
     pods.put(name, pod);
     return pod;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.dispatch.ChangedTarget;
 import dev.tasuki.activities.dispatch.ChangedTarget.Then;
 import dev.tasuki.activities.kubernetes.access.FakeCluster;
+import dev.tasuki.activities.kubernetes.access.Recordings;
 import dev.tasuki.activities.kubernetes.node.ChangedNodes;
 import dev.tasuki.problem.RunbookError;
 import java.time.InstantSource;
@@ -129,7 +130,7 @@ public final class ChangedDrains {
 
   private static void finished(ObjectNode pod) {
     emptyDir(pod);
-    ((ObjectNode) pod.get("status")).put("phase", "Succeeded");
+    pod.set("status", Recordings.status("pod/completed"));
   }
 
   private static void mirror(ObjectNode pod) {

@@ -10,6 +10,7 @@ import dev.tasuki.activities.dispatch.ChangedTarget.Scene;
 import dev.tasuki.activities.dispatch.ChangedTarget.Then;
 import dev.tasuki.activities.kubernetes.access.FakeCluster;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.access.Recordings;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.problem.RunbookError;
@@ -63,15 +64,7 @@ public final class ChangedNodes {
         n -> meta(n).withObjectProperty("annotations").put("ttl.example.com/until", "noon"));
     row.accept("another resource version", n -> meta(n).put("resourceVersion", "99"));
     row.accept("another generation", n -> meta(n).put("generation", 7));
-    row.accept(
-        "other conditions",
-        n ->
-            ((ObjectNode) n.get("status"))
-                .putArray("conditions")
-                .addObject()
-                .put("type", "Ready")
-                .put("status", "Unknown")
-                .put("lastHeartbeatTime", "2026-11-22T07:59:00Z"));
+    row.accept("other conditions", n -> n.set("status", Recordings.status("node/lost")));
     row.accept(
         "a taint",
         n ->
@@ -81,8 +74,7 @@ public final class ChangedNodes {
                 .put("key", "node.kubernetes.io/unreachable")
                 .put("effect", "NoExecute"));
     row.accept(
-        "another kubelet",
-        n -> ((ObjectNode) n.get("status")).putObject("nodeInfo").put("kubeletVersion", "v1.34.2"));
+        "another kubelet", n -> n.withObject("/status/nodeInfo").put("kubeletVersion", "v1.34.2"));
   }
 
   public static ObjectNode successor(ObjectNode node) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.kubernetes.access.FakeCluster;
+import dev.tasuki.activities.kubernetes.access.Recordings;
 import dev.tasuki.catalogue.kubernetes.GetObject;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ListObjects;
@@ -97,15 +98,20 @@ class KindsTest {
 
   @Test
   void aNodeTellsItsVersionTaintsAndRoom() {
+    ObjectNode status = Recordings.status("node/ready");
+    status.withObject("/nodeInfo").put("kubeletVersion", "v1.33.5-eks-1");
+    status.withObject("/allocatable").put("cpu", "3920m").put("memory", "15Gi").put("pods", "58");
+    status
+        .withArray("/conditions")
+        .forEach(one -> ((ObjectNode) one).put("lastTransitionTime", "2026-11-22T07:00:00Z"));
     SortedMap<String, Object> node =
         read(
             Kind.NODE,
             """
             "spec": { "taints": [ { "key": "gpu", "effect": "NoSchedule" } ] },
-            "status": { "nodeInfo": { "kubeletVersion": "v1.33.5-eks-1" },
-              "allocatable": { "cpu": "3920m", "memory": "15Gi", "pods": "58" },
-              "conditions": [ { "type": "Ready", "status": "True", "lastTransitionTime": "2026-11-22T07:00:00Z" } ] }
-            """);
+            "status": %s
+            """
+                .formatted(status));
 
     assertThat(node)
         .containsEntry("ready", true)
@@ -119,6 +125,10 @@ class KindsTest {
 
   @Test
   void aPodTellsWhyItEndedAndWhatItTakes() {
+    ObjectNode status = Recordings.status("pod/oom-killed");
+    ObjectNode container =
+        ((ObjectNode) status.at("/containerStatuses/0")).put("name", "api").put("restartCount", 4);
+    container.withObject("/lastState/terminated").put("finishedAt", "2026-11-22T08:01:30Z");
     SortedMap<String, Object> pod =
         read(
             Kind.POD,
@@ -126,10 +136,9 @@ class KindsTest {
             "spec": { "nodeName": "n1", "volumes": [ { "name": "a", "emptyDir": {} }, { "name": "b", "persistentVolumeClaim": { "claimName": "data" } } ],
               "containers": [ { "name": "api", "image": "api:1", "resources": { "requests": { "memory": "256Mi", "cpu": "250m" }, "limits": { "memory": "512Mi" } } },
                               { "name": "log", "image": "log:1" } ] },
-            "status": { "phase": "Running", "qosClass": "Burstable", "containerStatuses": [ { "name": "api", "image": "api:1", "imageID": "", "ready": false, "restartCount": 4,
-              "state": { "waiting": { "reason": "CrashLoopBackOff" } },
-              "lastState": { "terminated": { "reason": "OOMKilled", "exitCode": 137, "finishedAt": "2026-11-22T08:01:30Z" } } } ] }
-            """);
+            "status": %s
+            """
+                .formatted(status));
 
     assertThat(pod)
         .containsEntry("lastTermination", "OOMKilled")

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.kubernetes.access.FakeCluster;
+import dev.tasuki.activities.kubernetes.access.Recordings;
 import dev.tasuki.catalogue.kubernetes.WaitFor;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.json.Json;
@@ -22,11 +23,11 @@ class WaitForHandlerTest {
   @AutoClose private final FakeCluster cluster = new FakeCluster();
   private Runnable turn = () -> {};
 
-  private void stands(String uid, String phase) {
+  private void stands(String uid, String status) {
     ObjectNode pod = Json.mapper().createObjectNode();
     pod.put("kind", "Pod").put("apiVersion", "v1");
     pod.putObject("metadata").put("name", "db-0").put("uid", uid).put("resourceVersion", "7");
-    pod.putObject("status").put("phase", phase);
+    pod.set("status", Recordings.status(status));
     cluster.serves(PATH, pod);
   }
 
@@ -60,8 +61,8 @@ class WaitForHandlerTest {
 
   @Test
   void whoCameBackUnderTheNameOfTheOneThatIsWaitedForIsAnother() {
-    stands("old", "Running");
-    turn = () -> stands("new", "Running");
+    stands("old", "pod/ready");
+    turn = () -> stands("new", "pod/ready");
 
     WaitFor.Output output = waited("old", "", true);
 
@@ -74,8 +75,8 @@ class WaitForHandlerTest {
 
   @Test
   void byItsNameAloneWhoCameBackIsStillThere() {
-    stands("old", "Running");
-    turn = () -> stands("new", "Running");
+    stands("old", "pod/ready");
+    turn = () -> stands("new", "pod/ready");
 
     failed(() -> waited("", "", true), RunbookError.STEP_LATE, "waited for is \"gone\"");
   }
@@ -87,8 +88,8 @@ class WaitForHandlerTest {
 
   @Test
   void aFieldOfThatVeryObjectIsWaitedFor() {
-    stands("old", "Pending");
-    turn = () -> stands("old", "Running");
+    stands("old", "pod/starting");
+    turn = () -> stands("old", "pod/ready");
 
     assertThat(waited("old", "status.phase", false).uid()).isEqualTo("old");
     assertThat(attempt.lines()).hasSize(1);
@@ -96,8 +97,8 @@ class WaitForHandlerTest {
 
   @Test
   void aFieldOfAnotherObjectIsAnErrorAtOnce() {
-    stands("old", "Pending");
-    turn = () -> stands("new", "Running");
+    stands("old", "pod/starting");
+    turn = () -> stands("new", "pod/ready");
 
     failed(
         () -> waited("old", "status.phase", false),
