@@ -1,9 +1,9 @@
 package dev.tasuki.activities.probe;
 
 import com.google.common.base.Throwables;
-import dev.tasuki.activities.kubernetes.view.Masks;
 import dev.tasuki.activities.outbound.KnownSecrets;
 import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ProxyRefusal;

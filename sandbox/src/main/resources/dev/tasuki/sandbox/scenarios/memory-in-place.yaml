@@ -21,18 +21,12 @@ arrange:
 controllers:                              # its kubelet
   - each: /api/v1/namespaces/resize-$ROUND/pods
     when: has(vars.it.status.containerStatuses[0].state.waiting)
-    status:                               # only a container that runs can be resized
-      containerStatuses:
-        - { name: worker, image: "registry.example/worker:1.7", imageID: "", ready: false, restartCount: 5,
-            state: { running: { startedAt: "${now}" } }, lastState: "${vars.it.status.containerStatuses[0].lastState}",
-            resources: "${vars.it.spec.containers[0].resources}" }
+    status: pod/oom-restarted             # only a container that runs can be resized
+    restarts: 5
   - each: /api/v1/namespaces/resize-$ROUND/pods
     when: vars.it.spec.containers[0].resources.limits.memory == "384Mi" && !vars.it.status.containerStatuses[0].ready
-    status:
-      conditions: [{ type: Ready, status: "True" }]
-      containerStatuses:
-        - { name: worker, image: "registry.example/worker:1.7", imageID: "", ready: true, restartCount: 0,
-            state: { running: {} }, resources: "${vars.it.spec.containers[0].resources}" }
+    status: pod/ready
+    restarts: 5
 params: { namespace: resize-$ROUND, workload: Deployment/worker, inPlace: true, steady: 5s }
 finding: [memory limit 256Mi, to 384Mi]
 recovered:

@@ -11,9 +11,7 @@ import dev.tasuki.catalogue.kubernetes.RunJob;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
-import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
-import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import dev.tasuki.sandbox.recorded.RecordedStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
@@ -59,35 +57,12 @@ class JobHandlersIT {
   }
 
   /** As a kubelet would, once the program has ended. */
-  private void ends(String phase, int exitCode) {
+  private void fails(int exitCode) {
     shop.awaitRunning(1);
     Pod pod = shop.pods().getFirst();
-    shop.editStatus(
+    shop.give(
         shop.pod(pod.getMetadata().getName()),
-        now -> {
-          now.getStatus().setPhase(phase);
-          now.getStatus()
-              .setContainerStatuses(
-                  now.getSpec().getContainers().stream()
-                      .map(container -> ended(container, exitCode))
-                      .toList());
-        });
-  }
-
-  private static ContainerStatus ended(Container container, int exitCode) {
-    return new ContainerStatusBuilder()
-        .withName(container.getName())
-        .withImage(container.getImage())
-        .withImageID("")
-        .withReady(false)
-        .withRestartCount(0)
-        .withNewState()
-        .withNewTerminated()
-        .withExitCode(exitCode)
-        .withReason("Error")
-        .endTerminated()
-        .endState()
-        .build();
+        RecordedStatus.named("pod/failed").exitCode(exitCode));
   }
 
   @Test
@@ -140,7 +115,7 @@ class JobHandlersIT {
         RunbookError.FENCED,
         () -> handlers.act(RunJob.CONTRACT, job(HELD), lost),
         "goes on by itself");
-    ends("Failed", 3);
+    fails(3);
 
     RunJob.Output output = handlers.output(RunJob.CONTRACT, job(HELD), first.again());
 
@@ -285,7 +260,7 @@ class JobHandlersIT {
     RealAttempt first = RealAttempt.ungated();
     Attempt lost = new PacedAttempt(first, () -> {}).lostAfter(0);
     assertRefused(RunbookError.FENCED, () -> handlers.act(NetCheck.CONTRACT, input, lost), "lost");
-    ends("Failed", 1);
+    fails(1);
 
     NetCheck.Output output = handlers.output(NetCheck.CONTRACT, input, first.again());
 
@@ -303,7 +278,7 @@ class JobHandlersIT {
     RealAttempt first = RealAttempt.ungated();
     Attempt lost = new PacedAttempt(first, () -> {}).lostAfter(0);
     assertRefused(RunbookError.FENCED, () -> handlers.act(NetCheck.CONTRACT, input, lost), "lost");
-    ends("Failed", 127);
+    fails(127);
 
     assertThat(handlers.output(NetCheck.CONTRACT, input, first.again()).notAsked())
         .isEqualTo(input.targets());

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.kubernetes.container;
 
 import dev.tasuki.activities.kubernetes.view.FlatFields;
-import dev.tasuki.activities.kubernetes.view.Masks;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.Written;
 import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.problem.RunbookError;

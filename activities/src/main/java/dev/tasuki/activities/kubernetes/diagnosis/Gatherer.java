@@ -1,7 +1,7 @@
 package dev.tasuki.activities.kubernetes.diagnosis;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
-import dev.tasuki.activities.kubernetes.view.Masks;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.Reads;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.kubernetes.view.CommandLines;
 import dev.tasuki.activities.kubernetes.view.ManagingTools;
-import dev.tasuki.activities.kubernetes.view.Masks;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.ManagedBy;
 import dev.tasuki.diagnosis.path.Address;
 import dev.tasuki.diagnosis.rule.Proposal;

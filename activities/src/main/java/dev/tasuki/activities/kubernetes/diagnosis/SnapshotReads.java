@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.activities.kubernetes.read.LogReads;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
-import dev.tasuki.activities.kubernetes.view.Masks;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.diagnosis.path.ErrorKind;
 import dev.tasuki.diagnosis.snapshot.Fields;
 import dev.tasuki.diagnosis.snapshot.LogLine;

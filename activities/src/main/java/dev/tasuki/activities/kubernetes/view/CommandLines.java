@@ -1,5 +1,6 @@
 package dev.tasuki.activities.kubernetes.view;
 
+import dev.tasuki.catalogue.answer.Masks;
 import java.util.regex.Pattern;
 
 /** Masks credentials in a command line, where one may follow its flag. */

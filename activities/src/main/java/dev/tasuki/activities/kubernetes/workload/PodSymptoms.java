@@ -1,8 +1,8 @@
 package dev.tasuki.activities.kubernetes.workload;
 
 import dev.tasuki.activities.kubernetes.view.FlatFields;
-import dev.tasuki.activities.kubernetes.view.Masks;
 import dev.tasuki.activities.kubernetes.view.PodFields;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Symptom;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;

@@ -2,9 +2,9 @@ package dev.tasuki.activities.kubernetes.workload;
 
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
-import dev.tasuki.activities.kubernetes.view.Masks;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activities.kubernetes.workload.Revisions.Revision;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Release;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;

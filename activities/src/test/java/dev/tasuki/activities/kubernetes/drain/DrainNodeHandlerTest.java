@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.kubernetes.access.FakeCluster;
+import dev.tasuki.activities.kubernetes.access.Recordings;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode;
@@ -289,7 +290,7 @@ class DrainNodeHandlerTest {
         .put("kubernetes.io/config.mirror", "hash");
     ObjectNode done = cluster.pod("job");
     ((ObjectNode) done.get("metadata")).remove("ownerReferences");
-    ((ObjectNode) done.get("status")).put("phase", "Succeeded");
+    done.set("status", Recordings.status("pod/completed"));
 
     Output output = drain(plain());
 

@@ -3,7 +3,7 @@ package dev.tasuki.activities.aws.action.query;
 import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
-import dev.tasuki.activities.kubernetes.view.Masks;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;

@@ -1,4 +1,4 @@
-package dev.tasuki.activities.kubernetes.view;
+package dev.tasuki.catalogue.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
