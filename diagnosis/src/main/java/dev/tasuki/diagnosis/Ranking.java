@@ -5,8 +5,8 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorKind;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.ClusterRule;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Rule;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.network.ErrorsRemain;
 import dev.tasuki.diagnosis.snapshot.Pod;
@@ -79,7 +79,7 @@ final class Ranking {
     situation.calls().stream()
         .filter(call -> call.caller().isEmpty())
         .forEach(call -> ranking.ofCall(call, 0));
-    for (Rule rule : Rules.OTHERS) {
+    for (ClusterRule rule : Rules.OTHERS) {
       rule.check(situation)
           .forEach(
               suspect ->

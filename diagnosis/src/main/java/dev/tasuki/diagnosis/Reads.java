@@ -3,8 +3,8 @@ package dev.tasuki.diagnosis;
 import dev.tasuki.diagnosis.path.ClusterNames;
 import dev.tasuki.diagnosis.path.ErrorKind;
 import dev.tasuki.diagnosis.path.ErrorLine;
+import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Refusal;
-import dev.tasuki.diagnosis.path.Setting;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Pod;
@@ -144,7 +144,7 @@ public final class Reads {
         .limit(BY_NAME)
         .forEach(node -> reads.add(new Read.One("Node", "", node)));
     if (!failing.isEmpty() || !errors.isEmpty()) {
-      Setting.sources(workload).stream()
+      PodSetting.sources(workload).stream()
           .filter(source -> source.startsWith("Secret/"))
           .limit(BY_NAME)
           .forEach(

@@ -1,7 +1,7 @@
 package dev.tasuki.diagnosis;
 
 import dev.tasuki.diagnosis.rule.CallRule;
-import dev.tasuki.diagnosis.rule.Rule;
+import dev.tasuki.diagnosis.rule.ClusterRule;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
 import dev.tasuki.diagnosis.rule.admission.CreationRefused;
 import dev.tasuki.diagnosis.rule.admission.PodSecurityRefuses;
@@ -108,7 +108,7 @@ final class Rules {
   /** A policy can stop a call that has another fault too. */
   static final CallRule POLICIES = new PolicyBlocks();
 
-  static final List<Rule> OTHERS =
+  static final List<ClusterRule> OTHERS =
       List.of(
           new StrategyStopsAll(),
           new AutoscalerFails(),

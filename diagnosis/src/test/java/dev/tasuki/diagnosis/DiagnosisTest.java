@@ -9,9 +9,9 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Read;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.values.json.Json;
 import java.util.List;
@@ -72,7 +72,7 @@ class DiagnosisTest {
                     .find(namespace, "Service/db")
                     .orElseThrow()
                     .text("/spec/clusterIP"));
-    assertThat(Diagnosis.of(Recordings.logging(broken, "web", logged)).causes())
+    assertThat(Diagnoser.of(Recordings.logging(broken, "web", logged)).causes())
         .as(runtime)
         .singleElement()
         .satisfies(
@@ -103,7 +103,7 @@ class DiagnosisTest {
   @Test
   void anAlertedPodThatIsGoneIsTakenForItsWorkload() {
     Diagnose.Output answer =
-        Diagnosis.of(
+        Diagnoser.of(
             Recordings.about(Recordings.of("release-crashes.broken"), "Pod/db-7c9d8b6f5d-x2x4z"));
     assertThat(answer.workload()).isEqualTo("Deployment/db");
     assertThat(answer.finding().en())
@@ -147,7 +147,7 @@ class DiagnosisTest {
             "{\"kind\":\"Deployment\",\"metadata\":{\"namespace\":\"kube-system\",\"name\":\"coredns\"},\"spec\":{\"replicas\":0}}");
     assertThat(Recordings.causes(snapshot))
         .containsExactly("dns-down Deployment/coredns set-field");
-    assertThat(Diagnosis.of(snapshot).causes().getFirst().namespace()).isEqualTo("kube-system");
+    assertThat(Diagnoser.of(snapshot).causes().getFirst().namespace()).isEqualTo("kube-system");
   }
 
   @ParameterizedTest
@@ -171,7 +171,7 @@ class DiagnosisTest {
                     Map.of("namespace", "kube-system", "name", "coredns"),
                     "data",
                     Map.of("Corefile", corefile))));
-    Cause cause = Diagnosis.of(snapshot).causes().getFirst();
+    Cause cause = Diagnoser.of(snapshot).causes().getFirst();
     assertThat(cause.kind()).isEqualTo(blamed ? CauseKind.DNS_CONFIG : CauseKind.DEPENDENCY);
     assertThat(cause.fix().after()).isEqualTo(blamed ? Json.write(".:53 {\n" + rest) : "");
   }
@@ -201,7 +201,7 @@ class DiagnosisTest {
             snapshot.logs(),
             Stream.concat(snapshot.answered().stream(), Stream.of("billing/Service")).toList(),
             List.of());
-    assertThat(Diagnosis.of(read).finding().en())
+    assertThat(Diagnoser.of(read).finding().en())
         .contains("Service/ledger does not exist in namespace billing");
   }
 
@@ -215,7 +215,7 @@ class DiagnosisTest {
   @Test
   void aFixAndTheTimelineHaveTheValueThatWasLastApplied() {
     Diagnose.Output answer =
-        Diagnosis.of(Recordings.of("wrong-port-after-unrelated-release.broken"));
+        Diagnoser.of(Recordings.of("wrong-port-after-unrelated-release.broken"));
     Fix fix = answer.causes().getFirst().fix();
     assertThat(List.of(fix.field(), fix.before(), fix.after(), fix.thenRestart()))
         .containsExactly("/data/DB_PORT", "\"5423\"", "\"5432\"", "Deployment/web");
@@ -235,8 +235,8 @@ class DiagnosisTest {
             .json()
             .deepCopy();
     service.set(
-        Resource.MANAGED_BY, Json.mapper().valueToTree(new ManagedBy("argocd", "shop", "")));
-    Cause cause = Diagnosis.of(Recordings.with(snapshot, service.toString())).causes().getFirst();
+        ApiObject.MANAGED_BY, Json.mapper().valueToTree(new ManagedBy("argocd", "shop", "")));
+    Cause cause = Diagnoser.of(Recordings.with(snapshot, service.toString())).causes().getFirst();
     assertThat(cause.managedBy().tool()).isEqualTo("argocd");
     assertThat(cause.fix().text().en()).contains("argocd shop manages it");
   }

@@ -3,9 +3,9 @@ package dev.tasuki.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Wording;
-import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import java.io.IOException;
 import java.util.List;
@@ -23,14 +23,14 @@ class RecordedFaultsTest {
   @MethodSource("cases")
   void aFaultGetsItsCausesAndNoOthers(JsonNode fault) {
     Snapshot snapshot = Recordings.of(fault.path("name").asText() + ".broken");
-    Wording finding = Diagnosis.of(snapshot).finding();
+    Bilingual finding = Diagnoser.of(snapshot).finding();
     assertThat(Recordings.causes(snapshot))
         .as(finding.en())
         .isEqualTo(
-            Fields.texts(fault.path("causes")).stream()
+            ApiFields.texts(fault.path("causes")).stream()
                 .map(cause -> cause.replace("$NS", snapshot.asked().namespace()))
                 .toList());
-    assertThat(Fields.texts(fault.path("says")))
+    assertThat(ApiFields.texts(fault.path("says")))
         .allSatisfy(part -> assertThat(finding.en()).contains(part));
     assertThat(finding.en()).contains(snapshot.asked().namespace()).hasSizeLessThan(1100);
     assertThat(finding.ja()).contains("。");
@@ -40,7 +40,7 @@ class RecordedFaultsTest {
   @MethodSource("cases")
   void whatLooksAlikeAndIsHealthyHasNoCauseAndGetsNoAllClear(JsonNode fault) {
     Snapshot snapshot = Recordings.of(fault.path("name").asText() + ".healthy");
-    assertThat(Diagnosis.of(snapshot).finding().en())
+    assertThat(Diagnoser.of(snapshot).finding().en())
         .startsWith("No cause was found")
         .contains("not an all-clear");
     assertThat(Recordings.causes(Recordings.about(snapshot, ""))).isEmpty();
@@ -52,7 +52,7 @@ class RecordedFaultsTest {
     Snapshot healthy = Recordings.of(fault.path("name").asText() + ".healthy");
     for (String kind :
         List.of("Service", "EndpointSlice", "ConfigMap", "Event", "ReplicaSet", "Deployment")) {
-      Diagnose.Output answer = Diagnosis.of(Recordings.denying(healthy, kind));
+      Diagnose.Output answer = Diagnoser.of(Recordings.denying(healthy, kind));
       assertThat(answer.causes()).as(kind).isEmpty();
       assertThat(answer.finding().en())
           .contains(kind + " (denied)")

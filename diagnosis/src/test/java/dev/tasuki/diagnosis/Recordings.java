@@ -3,9 +3,9 @@ package dev.tasuki.diagnosis;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
-import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.LogLine;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -28,7 +28,7 @@ final class Recordings {
   private Recordings() {}
 
   static List<JsonNode> cases() throws IOException {
-    return Fields.list(
+    return ApiFields.list(
         Json.mapper()
             .valueToTree(
                 new Load(LoadSettings.builder().build())
@@ -75,8 +75,8 @@ final class Recordings {
 
   /** With one more object that was read. */
   static Snapshot with(Snapshot snapshot, String json) {
-    List<Resource> objects =
-        Stream.concat(Stream.of(Json.read(json, Resource.class)), snapshot.objects().stream())
+    List<ApiObject> objects =
+        Stream.concat(Stream.of(Json.read(json, ApiObject.class)), snapshot.objects().stream())
             .toList();
     return new Snapshot(
         snapshot.at(),
@@ -103,7 +103,7 @@ final class Recordings {
 
   /** Kind, object and fix of each cause. */
   static List<String> causes(Snapshot snapshot) {
-    return Diagnosis.of(snapshot).causes().stream()
+    return Diagnoser.of(snapshot).causes().stream()
         .map(
             cause ->
                 Json.convert(cause.kind(), String.class)

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.util.Arrays;
@@ -57,7 +57,7 @@ public record Difference(String path, String before, String after) {
         into.put(path, "{}");
       }
     } else if (node.isArray() && node.path(0).isValueNode()) {
-      into.put(path, String.join(" ", Fields.texts(node)));
+      into.put(path, String.join(" ", ApiFields.texts(node)));
     } else if (node instanceof ArrayNode entries) {
       Map<String, Integer> seen = new HashMap<>();
       for (int i = 0; i < entries.size(); i++) {

@@ -3,10 +3,10 @@ package dev.tasuki.diagnosis.change;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
-import dev.tasuki.diagnosis.snapshot.Fields;
 import dev.tasuki.diagnosis.snapshot.Pod;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.json.Json;
 import java.util.Comparator;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param template without the marks of restarts, so that a restart is no release
  */
-public record Revision(Resource resource, long number, JsonNode template, List<Pod> pods) {
+public record Revision(ApiObject resource, long number, JsonNode template, List<Pod> pods) {
   public Revision {
     pods = List.copyOf(pods);
   }
@@ -39,13 +39,13 @@ public record Revision(Resource resource, long number, JsonNode template, List<P
         .toList();
   }
 
-  private static long number(Resource revision) {
+  private static long number(ApiObject revision) {
     return revision.is("ReplicaSet")
-        ? (long) Fields.quantity(revision.annotation("deployment.kubernetes.io/revision"))
+        ? (long) ApiFields.quantity(revision.annotation("deployment.kubernetes.io/revision"))
         : revision.number("/revision");
   }
 
-  private static boolean isOf(Pod pod, Resource revision) {
+  private static boolean isOf(Pod pod, ApiObject revision) {
     String hash = pod.resource().text("/metadata/labels/controller-revision-hash");
     return pod.resource().owner().equals(revision.id())
         || (!hash.isEmpty() && revision.name().endsWith(hash));
@@ -58,7 +58,7 @@ public record Revision(Resource resource, long number, JsonNode template, List<P
     }
     for (String field : List.of("labels", "annotations")) {
       ObjectNode kept = released.putObject(field);
-      Fields.map(template.path("metadata").path(field)).forEach(kept::put);
+      ApiFields.map(template.path("metadata").path(field)).forEach(kept::put);
       kept.remove(
           List.of("pod-template-hash", "kubectl.kubernetes.io/restartedAt", Rollout.RESTARTED_BY));
     }

@@ -1,8 +1,8 @@
 package dev.tasuki.diagnosis.change;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.ShortText;
 import java.time.Instant;
@@ -17,7 +17,7 @@ public final class Timeline {
   private Timeline() {}
 
   public static List<Change> of(
-      Cluster cluster, List<Workload> workloads, List<Resource> others, Instant since) {
+      Cluster cluster, List<Workload> workloads, List<ApiObject> others, Instant since) {
     return Stream.concat(
             workloads.stream().flatMap(workload -> of(cluster, workload)),
             others.stream().distinct().flatMap(Timeline::of))
@@ -27,10 +27,10 @@ public final class Timeline {
   }
 
   private static Stream<Change> of(Cluster cluster, Workload workload) {
-    Resource object = workload.resource();
+    ApiObject object = workload.resource();
     String by = Writes.edit(object, "spec.template").map(Change::by).orElse("");
     return Stream.concat(
-        Release.of(cluster, workload).stream()
+        WorkloadRelease.of(cluster, workload).stream()
             .flatMap(
                 release ->
                     release.differences().stream()
@@ -41,7 +41,7 @@ public final class Timeline {
             .filter(edit -> !edit.field().equals("spec.template")));
   }
 
-  private static Stream<Change> of(Resource object) {
+  private static Stream<Change> of(ApiObject object) {
     List<Change> edits = Writes.edits(object);
     if (edits.isEmpty()) {
       return Stream.of(Writes.creation(object));
@@ -54,7 +54,7 @@ public final class Timeline {
             .map(one -> with(object, edits.getFirst().at(), edits.getFirst().by(), one));
   }
 
-  private static Change with(Resource object, Instant at, String by, Difference one) {
+  private static Change with(ApiObject object, Instant at, String by, Difference one) {
     return new Change(
         at,
         object.namespace(),

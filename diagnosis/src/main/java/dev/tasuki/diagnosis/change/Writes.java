@@ -2,9 +2,9 @@ package dev.tasuki.diagnosis.change;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.values.message.ShortText;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,18 +23,18 @@ public final class Writes {
   private Writes() {}
 
   /** The edits since it was created, the latest first. */
-  public static List<Change> edits(Resource object) {
+  public static List<Change> edits(ApiObject object) {
     return object.list("/metadata/managedFields").stream()
         .filter(
             entry ->
                 !entry.path("subresource").asText().equals("status")
                     && !CONTROLLERS.contains(entry.path("manager").asText()))
-        .filter(entry -> Fields.time(entry.path("time")).isAfter(object.created()))
+        .filter(entry -> ApiFields.time(entry.path("time")).isAfter(object.created()))
         .map(
             entry ->
                 change(
                     object,
-                    Fields.time(entry.path("time")),
+                    ApiFields.time(entry.path("time")),
                     entry.path("manager").asText(),
                     String.join(", ", fields("", entry.path("fieldsV1"), 0))))
         .filter(change -> !change.field().isEmpty())
@@ -43,12 +43,12 @@ public final class Writes {
   }
 
   /** The latest edit of a field whose path contains this. */
-  public static Optional<Change> edit(Resource object, String field) {
+  public static Optional<Change> edit(ApiObject object, String field) {
     return edits(object).stream().filter(change -> change.field().contains(field)).findFirst();
   }
 
   /** The latest edit of the data of a ConfigMap or Secret. */
-  public static Optional<Change> dataEdit(Cluster cluster, Resource object) {
+  public static Optional<Change> dataEdit(Cluster cluster, ApiObject object) {
     return removal(cluster, object).or(() -> edit(object, "data"));
   }
 
@@ -56,11 +56,11 @@ public final class Writes {
    * Removing a key leaves no time in managedFields. It shows in that the object has a higher
    * resourceVersion than others that were written later; the edit came after the last of those.
    */
-  private static Optional<Change> removal(Cluster cluster, Resource object) {
+  private static Optional<Change> removal(Cluster cluster, ApiObject object) {
     Instant known = written(object).plusSeconds(2);
     long version = object.number("/metadata/resourceVersion");
     return Optional.of(
-            Fields.latest(
+            ApiFields.latest(
                 Stream.of("Pod", "ReplicaSet", "EndpointSlice")
                     .flatMap(kind -> cluster.all(kind, object.namespace()))
                     .filter(other -> other.number("/metadata/resourceVersion") < version)
@@ -73,7 +73,7 @@ public final class Writes {
    * The latest change of a replica count. {@code kubectl scale} leaves no time in managedFields,
    * only an event.
    */
-  public static Optional<Change> scaling(Cluster cluster, Resource workload) {
+  public static Optional<Change> scaling(Cluster cluster, ApiObject workload) {
     return edit(workload, "spec.replicas")
         .or(
             () ->
@@ -96,27 +96,27 @@ public final class Writes {
   }
 
   /** When it was created or last written. */
-  public static Instant written(Resource object) {
-    return Fields.latest(
+  public static Instant written(ApiObject object) {
+    return ApiFields.latest(
         Stream.concat(
             Stream.of(object.created()),
             object.list("/metadata/managedFields").stream()
-                .map(entry -> Fields.time(entry.path("time")))));
+                .map(entry -> ApiFields.time(entry.path("time")))));
   }
 
-  public static Change creation(Resource object) {
+  public static Change creation(ApiObject object) {
     return change(object, object.created(), object.text("/metadata/managedFields/0/manager"), "");
   }
 
   /** What {@code kubectl apply} last set there, if that is not the present value. */
-  public static Optional<JsonNode> earlier(Resource object, String pointer) {
-    return Optional.of(object.at("/" + Resource.LAST_APPLIED + pointer))
+  public static Optional<JsonNode> earlier(ApiObject object, String pointer) {
+    return Optional.of(object.at("/" + ApiObject.LAST_APPLIED + pointer))
         .filter(value -> !value.isMissingNode() && !value.equals(object.at(pointer)));
   }
 
   /** The values that {@code kubectl apply} set and that are different now. */
-  public static List<Difference> drift(Resource object) {
-    return Difference.between(object.at("/" + Resource.LAST_APPLIED), object.json()).stream()
+  public static List<Difference> drift(ApiObject object) {
+    return Difference.between(object.at("/" + ApiObject.LAST_APPLIED), object.json()).stream()
         .filter(one -> !one.before().isEmpty() && !one.path().startsWith("metadata.annotations"))
         .toList();
   }
@@ -136,7 +136,7 @@ public final class Writes {
     return fields;
   }
 
-  private static Change change(Resource object, Instant at, String by, String field) {
+  private static Change change(ApiObject object, Instant at, String by, String field) {
     return new Change(
         at,
         object.namespace(),

@@ -1,4 +1,4 @@
-/** What changed, when and by whom. Start with {@link Release} and {@link Writes}. */
+/** What changed, when and by whom. Start with {@link WorkloadRelease} and {@link Writes}. */
 @NullMarked
 package dev.tasuki.diagnosis.change;
 

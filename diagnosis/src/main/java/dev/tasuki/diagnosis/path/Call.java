@@ -1,7 +1,7 @@
 package dev.tasuki.diagnosis.path;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.util.List;
 import java.util.Optional;
@@ -18,15 +18,15 @@ import java.util.Optional;
 public record Call(
     Optional<Workload> caller,
     Address address,
-    Optional<Setting> setting,
-    Optional<Setting> portSetting,
-    Optional<Resource> service,
+    Optional<PodSetting> setting,
+    Optional<PodSetting> portSetting,
+    Optional<ApiObject> service,
     List<ErrorLine> errors) {
   public Call {
     errors = List.copyOf(errors);
   }
 
-  static Call fromOutside(Resource service) {
+  static Call fromOutside(ApiObject service) {
     return new Call(
         Optional.empty(),
         new Address(service.name(), 0),

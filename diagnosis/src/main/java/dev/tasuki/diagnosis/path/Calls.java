@@ -1,10 +1,10 @@
 package dev.tasuki.diagnosis.path;
 
 import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
-import dev.tasuki.diagnosis.snapshot.Fields;
 import dev.tasuki.diagnosis.snapshot.Pod;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,14 +54,14 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
 
   private List<Call> configured() {
     Map<Address, Call> calls = new LinkedHashMap<>();
-    List<Setting> variables = Setting.variables(cluster, caller);
-    for (Setting setting : variables) {
+    List<PodSetting> variables = PodSetting.variables(cluster, caller);
+    for (PodSetting setting : variables) {
       if (NAMES_ITSELF.matcher(setting.name()).matches()) {
         continue;
       }
       if (NAMES_HOST.matcher(setting.name()).matches()
           && BARE_HOST.matcher(setting.value()).matches()) {
-        Optional<Setting> port =
+        Optional<PodSetting> port =
             variables.stream()
                 .filter(
                     one ->
@@ -70,7 +70,7 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
                 .findFirst();
         Address address =
             new Address(
-                setting.value(), port.map(one -> (int) Fields.quantity(one.value())).orElse(0));
+                setting.value(), port.map(one -> (int) ApiFields.quantity(one.value())).orElse(0));
         calls.putIfAbsent(address, call(address, Optional.of(setting), port));
       }
       Address.in(setting.value())
@@ -79,7 +79,7 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
                   calls.putIfAbsent(
                       address, call(address, Optional.of(setting), Optional.empty())));
     }
-    for (Setting text : Setting.texts(cluster, caller)) {
+    for (PodSetting text : PodSetting.texts(cluster, caller)) {
       Address.in(text.value())
           .forEach(
               address ->
@@ -88,7 +88,7 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
     return new ArrayList<>(calls.values());
   }
 
-  private Call call(Address address, Optional<Setting> setting, Optional<Setting> port) {
+  private Call call(Address address, Optional<PodSetting> setting, Optional<PodSetting> port) {
     return new Call(
         Optional.of(caller), address, setting, port, services.at(address, caller), List.of());
   }
@@ -142,7 +142,7 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
             .isPresent();
   }
 
-  private Instant recovered(Resource service, ErrorKind kind, int hops) {
+  private Instant recovered(ApiObject service, ErrorKind kind, int hops) {
     List<Workload> backends = services.backends(service);
     Instant serving =
         backends.stream()
@@ -156,7 +156,7 @@ record Calls(Cluster cluster, Services services, Workload caller, Map<String, In
             .flatMap(one -> new Calls(cluster, services, one, recoveries).configured().stream())
             .flatMap(call -> call.service().stream())
             .map(next -> recovered(next, kind, hops - 1));
-    return Fields.latest(
+    return ApiFields.latest(
         Stream.concat(
             Stream.of(
                 Writes.written(service), kind.unanswered() ? serving.plus(SETTLING) : serving),

@@ -1,8 +1,8 @@
 package dev.tasuki.diagnosis.path;
 
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Container;
-import dev.tasuki.diagnosis.snapshot.Fields;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.time.Duration;
@@ -24,7 +24,9 @@ public record ErrorLine(Pod pod, String container, Instant at, String text, Erro
       for (Container container : pod.containers()) {
         // A program that has waited for another at its start is not failing now.
         Instant since =
-            container.ready() ? Fields.latest(Stream.of(fresh, pod.readySince())) : Instant.EPOCH;
+            container.ready()
+                ? ApiFields.latest(Stream.of(fresh, pod.readySince()))
+                : Instant.EPOCH;
         Stream.of(true, false)
             .filter(_ -> !container.completed())
             .flatMap(previous -> cluster.log(pod, container, previous).stream())

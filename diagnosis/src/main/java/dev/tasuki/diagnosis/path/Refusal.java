@@ -1,7 +1,7 @@
 package dev.tasuki.diagnosis.path;
 
-import dev.tasuki.diagnosis.snapshot.Event;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiEvent;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.time.Duration;
 import java.util.Comparator;
@@ -14,7 +14,7 @@ public record Refusal(String message) {
   private static final Duration RETRIED = Duration.ofMinutes(20);
 
   public static Optional<Refusal> of(Situation situation, Workload workload) {
-    Resource object = workload.resource();
+    ApiObject object = workload.resource();
     boolean missing =
         workload.isJob()
             ? workload.pods().isEmpty() && object.list("/status/conditions").isEmpty()
@@ -29,8 +29,8 @@ public record Refusal(String message) {
                     .flatMap(situation.cluster()::events)
                     .filter(
                         event -> event.is("FailedCreate") && situation.within(RETRIED, event.at()))
-                    .max(Comparator.comparing(Event::at))
-                    .map(Event::message))
+                    .max(Comparator.comparing(ApiEvent::at))
+                    .map(ApiEvent::message))
         .map(
             message ->
                 new Refusal(

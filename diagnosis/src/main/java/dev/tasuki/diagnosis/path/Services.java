@@ -1,10 +1,10 @@
 package dev.tasuki.diagnosis.path;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Cluster;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
-import dev.tasuki.diagnosis.snapshot.Selectors;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class Services {
   private final Cluster cluster;
   private final List<Workload> workloads;
-  private final Map<Resource, List<Workload>> backends = new HashMap<>();
+  private final Map<ApiObject, List<Workload>> backends = new HashMap<>();
 
   Services(Cluster cluster, List<Workload> workloads) {
     this.cluster = cluster;
@@ -24,7 +24,7 @@ public final class Services {
   }
 
   /** The Service behind a name, a cluster IP or the IP of one of its pods. */
-  Optional<Resource> at(Address address, Workload caller) {
+  Optional<ApiObject> at(Address address, Workload caller) {
     if (!address.isIp()) {
       return cluster.find("Service", address.namespace(caller.namespace()), address.service());
     }
@@ -35,7 +35,7 @@ public final class Services {
   }
 
   /** The workloads whose pods it selects, or would if they had some. */
-  public List<Workload> backends(Resource service) {
+  public List<Workload> backends(ApiObject service) {
     JsonNode selector = service.at("/spec/selector");
     return backends.computeIfAbsent(
         service,
@@ -48,14 +48,15 @@ public final class Services {
                             && (!one.isJob() || !one.live().isEmpty()))
                 .filter(
                     one ->
-                        Selectors.has(selector, one.podLabels())
+                        ApiSelectors.has(selector, one.podLabels())
                             || one.live().stream()
-                                .anyMatch(pod -> Selectors.has(selector, pod.resource().labels())))
+                                .anyMatch(
+                                    pod -> ApiSelectors.has(selector, pod.resource().labels())))
                 .toList());
   }
 
   /** The ready endpoints of its EndpointSlices. */
-  public List<JsonNode> endpoints(Resource service) {
+  public List<JsonNode> endpoints(ApiObject service) {
     return cluster
         .all("EndpointSlice", service.namespace())
         .filter(slice -> service.name().equals(slice.labels().get("kubernetes.io/service-name")))
@@ -84,7 +85,7 @@ public final class Services {
     return target.isNumber()
         ? target.asInt()
         : workload.containers().stream()
-            .flatMap(container -> Fields.list(container.path("ports")).stream())
+            .flatMap(container -> ApiFields.list(container.path("ports")).stream())
             .filter(one -> one.path("name").equals(target))
             .mapToInt(one -> one.path("containerPort").asInt())
             .findFirst()
@@ -92,7 +93,7 @@ public final class Services {
   }
 
   /** The Services that an Ingress sends to, each with {@code name} and {@code port}. */
-  public static List<JsonNode> ofIngress(Resource ingress) {
+  public static List<JsonNode> ofIngress(ApiObject ingress) {
     return ingress.at("/spec").findValues("service");
   }
 }

@@ -27,7 +27,7 @@ public final class Situation {
   private final Cluster cluster;
   private final List<Workload> workloads;
   private final Services services;
-  private final Subject subject;
+  private final DiagnosisSubject subject;
   private final Map<Workload, Calls.Found> calls = new HashMap<>();
   private final Map<Workload, Integer> depths = new LinkedHashMap<>();
 
@@ -35,7 +35,7 @@ public final class Situation {
     cluster = new Cluster(snapshot);
     workloads = Workload.in(cluster);
     services = new Services(cluster, workloads);
-    subject = Subject.of(cluster, workloads, services);
+    subject = DiagnosisSubject.of(cluster, workloads, services);
     subject.workloads().forEach(one -> depths.put(one, 0));
     Deque<Workload> open = new ArrayDeque<>(subject.workloads());
     while (!open.isEmpty()) {
@@ -55,7 +55,7 @@ public final class Situation {
     return services;
   }
 
-  public Subject subject() {
+  public DiagnosisSubject subject() {
     return subject;
   }
 
@@ -97,7 +97,7 @@ public final class Situation {
   public List<Workload> examined() {
     return Stream.concat(
             path().stream(),
-            Subject.current(workloads).stream()
+            DiagnosisSubject.current(workloads).stream()
                 .filter(one -> subject.wide() && one.namespace().equals(namespace())))
         .distinct()
         .toList();

@@ -5,12 +5,12 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.diagnosis.change.Difference;
 import dev.tasuki.diagnosis.change.Writes;
-import dev.tasuki.diagnosis.path.Setting;
+import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Container;
-import dev.tasuki.diagnosis.snapshot.Fields;
 import dev.tasuki.diagnosis.snapshot.Pod;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The latest edit of a ConfigMap or Secret that a workload uses. */
-public record ConfigEdit(Situation situation, Workload workload, Resource source, Change change) {
+public record ConfigEdit(Situation situation, Workload workload, ApiObject source, Change change) {
   /** The latest first. */
   public static Stream<ConfigEdit> of(Situation situation, Workload workload) {
-    return Setting.sources(workload).stream()
+    return PodSetting.sources(workload).stream()
         .flatMap(id -> situation.cluster().find(workload.namespace(), id).stream())
         .flatMap(
             source ->
@@ -45,7 +45,7 @@ public record ConfigEdit(Situation situation, Workload workload, Resource source
 
   /** The pods that still have the earlier value in their environment. */
   public List<Pod> stale() {
-    return Setting.environment(workload).contains(source.id())
+    return PodSetting.environment(workload).contains(source.id())
         ? workload.live().stream().filter(this::predates).toList()
         : List.of();
   }
@@ -63,9 +63,9 @@ public record ConfigEdit(Situation situation, Workload workload, Resource source
             .advise(Text.of("diagnosis.config-changed-advice", source));
     return drift.size() == 1
         ? suspect.fix(
-            Proposal.restore(
+            ProposedFix.restore(
                     source,
-                    "/data" + Fields.step(drift.getFirst().path().substring("data.".length())),
+                    "/data" + ApiFields.step(drift.getFirst().path().substring("data.".length())),
                     MissingNode.getInstance())
                 .thenRestart(workload))
         : suspect;
@@ -77,6 +77,6 @@ public record ConfigEdit(Situation situation, Workload workload, Resource source
             CauseKind.CONFIG_STALE, source, Text.of("diagnosis.config-stale", source, workload))
         .in(workload)
         .because(Phrases.changed(situation, change))
-        .fix(Proposal.restart(workload, stale()));
+        .fix(ProposedFix.restart(workload, stale()));
   }
 }

@@ -1,13 +1,13 @@
 package dev.tasuki.diagnosis.rule;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.path.ErrorKind;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.snapshot.ApiEvent;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Container;
-import dev.tasuki.diagnosis.snapshot.Event;
-import dev.tasuki.diagnosis.snapshot.Fields;
 import dev.tasuki.diagnosis.snapshot.LogLine;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -46,7 +46,7 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
     return cluster()
         .events(pod.resource())
         .filter(event -> event.is(reason) && event.concerns(container))
-        .map(Event::message);
+        .map(ApiEvent::message);
   }
 
   /** The last error that the container logged, or else its last line. */
@@ -97,7 +97,7 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
                     Text.of(
                         "diagnosis.not-node",
                         pod.node(),
-                        situation.age(Fields.time(ready.path("lastTransitionTime"))))));
+                        situation.age(ApiFields.time(ready.path("lastTransitionTime"))))));
     if (container.end().isPresent() && !container.outOfMemory()) {
       suspect.ruledOut(Text.of("diagnosis.not-memory", situation.age(container.ended())));
     }
@@ -112,7 +112,7 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
   /** A probe has killed the run that ended last. */
   public boolean killedByProbe() {
     Instant began =
-        container.end().map(end -> Fields.time(end.path("startedAt"))).orElse(Instant.MAX);
+        container.end().map(end -> ApiFields.time(end.path("startedAt"))).orElse(Instant.MAX);
     boolean signalled =
         container.end().isPresent() && Set.of(0L, 2L, 137L, 143L).contains(exitCode());
     // The kubelet stops reporting an event that it has sent too often.
@@ -128,7 +128,7 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
 
   /** Blames the release if it is to blame, and otherwise says why it is not. */
   public Suspect orRelease(Suspect suspect, String fields) {
-    Optional<Release> blamed = release(fields);
+    Optional<WorkloadRelease> blamed = release(fields);
     if (blamed.isPresent()) {
       return suspect.blame(situation, workload, blamed.get(), fields);
     }
@@ -140,7 +140,7 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
       return suspect;
     }
     return suspect.ruledOut(
-        Release.of(cluster(), workload)
+        WorkloadRelease.of(cluster(), workload)
             .map(
                 release ->
                     Text.of(
@@ -152,9 +152,9 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
    * The release, if it changed one of these fields, only its pods fail, and it has not proved
    * itself.
    */
-  public Optional<Release> release(String fields) {
+  public Optional<WorkloadRelease> release(String fields) {
     List<Pod> failing = situation.failing(workload);
-    return Release.of(cluster(), workload)
+    return WorkloadRelease.of(cluster(), workload)
         .filter(release -> !release.touching(fields).isEmpty() && release.pods().contains(pod))
         .filter(
             release ->
@@ -168,11 +168,11 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
    * A pod of it has run for much longer than this one did, or it had rolled out before this one was
    * made.
    */
-  private boolean proved(Release release, List<Pod> failing) {
+  private boolean proved(WorkloadRelease release, List<Pod> failing) {
     Duration lasted =
         container
             .end()
-            .map(end -> Duration.between(Fields.time(end.path("startedAt")), container.ended()))
+            .map(end -> Duration.between(ApiFields.time(end.path("startedAt")), container.ended()))
             .orElse(Duration.ZERO);
     Duration enough = lasted.multipliedBy(2).plusSeconds(10);
     return release.pods().stream()
@@ -185,7 +185,7 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
             .resource()
             .condition("Progressing", "True")
             .filter(done -> done.path("reason").asText().equals("NewReplicaSetAvailable"))
-            .map(done -> Fields.time(done.path("lastUpdateTime")))
+            .map(done -> ApiFields.time(done.path("lastUpdateTime")))
             .filter(
                 done ->
                     done.isAfter(release.at())

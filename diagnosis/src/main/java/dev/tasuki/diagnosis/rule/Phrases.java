@@ -5,7 +5,7 @@ import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.Situation;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.ShortText;
@@ -45,7 +45,7 @@ public final class Phrases {
   }
 
   /** The latest edit of this field; empty if there was none lately. */
-  public static Text edited(Situation situation, Resource object, String field) {
+  public static Text edited(Situation situation, ApiObject object, String field) {
     return Writes.edit(object, field)
         .filter(edit -> situation.recent(edit.at()))
         .map(edit -> changed(situation, edit))
@@ -61,7 +61,7 @@ public final class Phrases {
   }
 
   /** Its latest edit or its creation; empty if that was not lately. */
-  public static Text written(Situation situation, Resource object) {
+  public static Text written(Situation situation, ApiObject object) {
     Text edited = edited(situation, object, "");
     return edited.isEmpty() && situation.recent(object.created())
         ? Text.of("diagnosis.created", object, situation.age(object.created()))

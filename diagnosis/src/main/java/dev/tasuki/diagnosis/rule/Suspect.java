@@ -2,9 +2,9 @@ package dev.tasuki.diagnosis.rule;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.Difference;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.path.Situation;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
@@ -23,7 +23,7 @@ public final class Suspect {
   private Optional<Workload> workload = Optional.empty();
   private String pod = "";
   private String container = "";
-  private Proposal proposal = Proposal.manual(Text.EMPTY);
+  private ProposedFix proposal = ProposedFix.manual(Text.EMPTY);
 
   public Suspect(CauseKind kind, String namespace, String object, Text summary) {
     this.kind = kind;
@@ -32,7 +32,7 @@ public final class Suspect {
     this.summary = summary;
   }
 
-  public Suspect(CauseKind kind, Resource object, Text summary) {
+  public Suspect(CauseKind kind, ApiObject object, Text summary) {
     this(kind, object.namespace(), object.id(), summary);
   }
 
@@ -61,18 +61,19 @@ public final class Suspect {
     return this;
   }
 
-  public Suspect fix(Proposal fix) {
+  public Suspect fix(ProposedFix fix) {
     proposal = fix;
     return this;
   }
 
   /** The fix is to follow these instructions. */
   public Suspect advise(Text instructions) {
-    return fix(Proposal.manual(instructions));
+    return fix(ProposedFix.manual(instructions));
   }
 
   /** Names the release's part in it, and proposes to roll that back. */
-  public Suspect blame(Situation situation, Workload released, Release release, String fields) {
+  public Suspect blame(
+      Situation situation, Workload released, WorkloadRelease release, String fields) {
     List<Text> differences =
         ShortList.ofTexts(release.touching(fields).stream().map(Difference::text).toList(), 4);
     return because(
@@ -82,7 +83,7 @@ public final class Suspect {
                 released,
                 situation.age(release.at()),
                 Text.join("; ", differences)))
-        .fix(Proposal.rollBack(released, release));
+        .fix(ProposedFix.rollBack(released, release));
   }
 
   public CauseKind kind() {
@@ -121,7 +122,7 @@ public final class Suspect {
     return container;
   }
 
-  public Proposal proposal() {
+  public ProposedFix proposal() {
     return proposal;
   }
 }

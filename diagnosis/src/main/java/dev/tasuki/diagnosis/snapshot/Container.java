@@ -54,7 +54,7 @@ public record Container(JsonNode spec, JsonNode status, boolean init) {
 
   /** The epoch if it never ended. */
   public Instant ended() {
-    return end().map(end -> Fields.time(end.path("finishedAt"))).orElse(Instant.EPOCH);
+    return end().map(end -> ApiFields.time(end.path("finishedAt"))).orElse(Instant.EPOCH);
   }
 
   public boolean outOfMemory() {
@@ -70,9 +70,9 @@ public record Container(JsonNode spec, JsonNode status, boolean init) {
 
   /** When it last started; the epoch if it never did. */
   public Instant started() {
-    return Fields.latest(
+    return ApiFields.latest(
         Stream.of("/state/running", "/state/terminated", "/lastState/terminated")
-            .map(state -> Fields.time(status.at(state + "/startedAt"))));
+            .map(state -> ApiFields.time(status.at(state + "/startedAt"))));
   }
 
   /** How much it says about a failure of its pod. */

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** A view of a Pod. */
-public record Pod(Resource resource) {
+public record Pod(ApiObject resource) {
   public String name() {
     return resource.name();
   }
@@ -26,7 +26,7 @@ public record Pod(Resource resource) {
   public Instant readySince() {
     return resource
         .condition("Ready", "True")
-        .map(one -> Fields.time(one.path("lastTransitionTime")))
+        .map(one -> ApiFields.time(one.path("lastTransitionTime")))
         .orElse(Instant.EPOCH);
   }
 

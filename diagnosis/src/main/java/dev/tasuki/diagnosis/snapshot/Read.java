@@ -9,7 +9,7 @@ public sealed interface Read {
   record All(String kind, String namespace) implements Read {
     @Override
     public String key() {
-      return Resource.key(kind, namespace, "");
+      return ApiObject.key(kind, namespace, "");
     }
   }
 
@@ -17,7 +17,7 @@ public sealed interface Read {
   record One(String kind, String namespace, String name) implements Read {
     @Override
     public String key() {
-      return Resource.key(kind, namespace, name);
+      return ApiObject.key(kind, namespace, name);
     }
   }
 
@@ -25,7 +25,7 @@ public sealed interface Read {
   record LogEnd(String namespace, String pod, String container, boolean previous) implements Read {
     @Override
     public String key() {
-      return Resource.key("Pod", namespace, pod)
+      return ApiObject.key("Pod", namespace, pod)
           + "/"
           + container
           + (previous ? "/previous-log" : "/log");

@@ -17,12 +17,12 @@ import java.util.Map;
 public record Snapshot(
     Instant at,
     Diagnose.Input asked,
-    List<Resource> objects,
+    List<ApiObject> objects,
     Map<String, List<LogLine>> logs,
     List<String> answered,
     List<Unread> unread) {
   public Snapshot {
-    objects = objects.stream().distinct().sorted(Comparator.comparing(Resource::key)).toList();
+    objects = objects.stream().distinct().sorted(Comparator.comparing(ApiObject::key)).toList();
     logs = Map.copyOf(logs);
     answered = answered.stream().sorted().toList();
     unread = unread.stream().sorted(Comparator.comparing(Unread::what)).toList();

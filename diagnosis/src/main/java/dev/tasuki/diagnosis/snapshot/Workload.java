@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A Deployment, StatefulSet, DaemonSet or Job with its pods; or a ReplicaSet or pod of none. */
-public record Workload(Resource resource, List<Pod> pods) {
+public record Workload(ApiObject resource, List<Pod> pods) {
   public Workload {
     pods = List.copyOf(pods);
   }
@@ -37,7 +37,7 @@ public record Workload(Resource resource, List<Pod> pods) {
     return all;
   }
 
-  private static Workload of(Cluster cluster, Resource owner) {
+  private static Workload of(Cluster cluster, ApiObject owner) {
     return new Workload(
         owner,
         Stream.concat(Stream.of(owner), cluster.ownedBy(owner, "ReplicaSet"))
@@ -60,13 +60,13 @@ public record Workload(Resource resource, List<Pod> pods) {
   }
 
   public Map<String, String> podLabels() {
-    return Fields.map(template().at("/metadata/labels"));
+    return ApiFields.map(template().at("/metadata/labels"));
   }
 
   /** The containers of its template, init containers first. */
   public List<JsonNode> containers() {
     return Stream.of("/spec/initContainers", "/spec/containers")
-        .flatMap(field -> Fields.list(template().at(field)).stream())
+        .flatMap(field -> ApiFields.list(template().at(field)).stream())
         .toList();
   }
 

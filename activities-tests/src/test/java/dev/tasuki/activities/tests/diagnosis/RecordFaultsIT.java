@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.kubernetes.diagnosis.Gatherer;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
-import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -58,7 +58,7 @@ class RecordFaultsIT {
                 new Load(LoadSettings.builder().build())
                     .loadFromString(Files.readString(FAULTS.resolve("cases.yaml"))));
     List<JsonNode> cases =
-        Fields.list(all).stream()
+        ApiFields.list(all).stream()
             .filter(
                 one -> one.path("name").asText().matches(System.getProperty("tasuki.cases", ".*")))
             .toList();
@@ -123,7 +123,7 @@ class RecordFaultsIT {
         } else if (step.has("apply")) {
           kubectl(step.path("apply").toString(), "apply", "-f", "-");
         } else if (step.has("kubectl")) {
-          kubectl("", Fields.texts(step.path("kubectl")).toArray(String[]::new));
+          kubectl("", ApiFields.texts(step.path("kubectl")).toArray(String[]::new));
         } else if (step.has("replace")) {
           // The API's times have whole seconds.
           Await.pause(Duration.ofSeconds(2));

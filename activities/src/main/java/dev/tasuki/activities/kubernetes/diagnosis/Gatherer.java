@@ -5,9 +5,9 @@ import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.Reads;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.LogLine;
 import dev.tasuki.diagnosis.snapshot.Read;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -113,7 +113,7 @@ public final class Gatherer {
 
   private Snapshot with(
       Snapshot earlier, List<Read> reads, List<Future<SnapshotReads.Answer>> answers) {
-    List<Resource> objects = new ArrayList<>(earlier.objects());
+    List<ApiObject> objects = new ArrayList<>(earlier.objects());
     Map<String, List<LogLine>> logs = new HashMap<>(earlier.logs());
     List<String> answered = new ArrayList<>(earlier.answered());
     List<Unread> unread = new ArrayList<>(earlier.unread());

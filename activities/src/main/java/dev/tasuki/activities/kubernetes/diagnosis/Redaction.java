@@ -9,9 +9,9 @@ import dev.tasuki.activities.kubernetes.view.ManagingTools;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.ManagedBy;
 import dev.tasuki.diagnosis.path.Address;
-import dev.tasuki.diagnosis.rule.Proposal;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.rule.ProposedFix;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -51,7 +51,7 @@ final class Redaction {
   private final Map<String, Integer> numbers = new ConcurrentHashMap<>();
   private final AtomicInteger last = new AtomicInteger();
 
-  Resource of(String kind, ObjectNode object) {
+  ApiObject of(String kind, ObjectNode object) {
     ObjectNode metadata = object.withObjectProperty("metadata");
     GenericKubernetesResource head = new GenericKubernetesResource();
     head.setMetadata(Json.convert(metadata, ObjectMeta.class));
@@ -66,22 +66,23 @@ final class Redaction {
           .ifPresent(
               copy ->
                   object.set(
-                      Resource.LAST_APPLIED,
+                      ApiObject.LAST_APPLIED,
                       clean(kind, copy.retain("spec", "data", "rules", "metadata", "webhooks"))));
     }
     clean(kind, object).put("kind", kind).remove(List.of("apiVersion", "binaryData"));
     if (Set.of("Pod", "ReplicaSet", "ControllerRevision", "EndpointSlice", "Event")
         .contains(kind)) {
-      Fields.list(metadata.path("managedFields"))
+      ApiFields.list(metadata.path("managedFields"))
           .forEach(entry -> ((ObjectNode) entry).retain("time"));
     } else if (!manager.tool().isEmpty()) {
-      object.set(Resource.MANAGED_BY, Json.mapper().valueToTree(manager));
+      object.set(ApiObject.MANAGED_BY, Json.mapper().valueToTree(manager));
     }
-    Fields.list(metadata.path("managedFields")).forEach(entry -> prune(entry.path("fieldsV1"), 3));
+    ApiFields.list(metadata.path("managedFields"))
+        .forEach(entry -> prune(entry.path("fieldsV1"), 3));
     if (object.path("status") instanceof ObjectNode status) {
       status.remove(List.of("images", "nodeInfo", "runtimeHandlers"));
     }
-    return new Resource(object);
+    return new ApiObject(object);
   }
 
   private static Optional<ObjectNode> applied(String json) {
@@ -104,7 +105,7 @@ final class Redaction {
 
   private ObjectNode clean(String kind, ObjectNode object) {
     if (kind.equals("ConfigMap") && object.path("data") instanceof ObjectNode data) {
-      Fields.map(data)
+      ApiFields.map(data)
           .forEach(
               (key, value) ->
                   data.put(key, value.contains("\n") ? file(key, value) : value(key, value)));
@@ -121,7 +122,7 @@ final class Redaction {
       object.remove("caBundle");
       if (object.path("annotations") instanceof ObjectNode notes) {
         notes.remove(APPLIED);
-        Fields.map(notes)
+        ApiFields.map(notes)
             .forEach(
                 (key, value) ->
                     notes.put(
@@ -131,7 +132,7 @@ final class Redaction {
                             : hidden(value)));
       }
       for (String list : List.of("env", "httpHeaders")) {
-        for (JsonNode entry : Fields.list(object.path(list))) {
+        for (JsonNode entry : ApiFields.list(object.path(list))) {
           if (entry instanceof ObjectNode variable && variable.has("value")) {
             variable.put(
                 "value",
@@ -154,13 +155,13 @@ final class Redaction {
       }
     }
     node.properties().stream()
-        .filter(field -> !Set.of("managedFields", Resource.LAST_APPLIED).contains(field.getKey()))
+        .filter(field -> !Set.of("managedFields", ApiObject.LAST_APPLIED).contains(field.getKey()))
         .forEach(field -> walk(field.getValue()));
-    Fields.list(node).forEach(this::walk);
+    ApiFields.list(node).forEach(this::walk);
   }
 
   private void arguments(ArrayNode words) {
-    List<String> given = Fields.texts(words);
+    List<String> given = ApiFields.texts(words);
     for (int i = 0; i < given.size(); i++) {
       String flag = i == 0 ? "" : given.get(i - 1);
       boolean secret =
@@ -202,7 +203,7 @@ final class Redaction {
   }
 
   private String hidden(String value) {
-    return Proposal.HIDDEN
+    return ProposedFix.HIDDEN
         + " "
         + numbers.computeIfAbsent(Json.digestOfText(value), _ -> last.incrementAndGet())
         + ")";

@@ -6,10 +6,10 @@ import dev.tasuki.activities.kubernetes.read.LogReads;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.diagnosis.path.ErrorKind;
-import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.LogLine;
 import dev.tasuki.diagnosis.snapshot.Read;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
@@ -37,7 +37,7 @@ record SnapshotReads(KubernetesClient client, Redaction redaction) {
    *
    * @param whole false if a list had more than is read
    */
-  record Answer(List<Resource> objects, Optional<List<LogLine>> log, boolean whole) {}
+  record Answer(List<ApiObject> objects, Optional<List<LogLine>> log, boolean whole) {}
 
   Answer read(Read read) {
     return switch (read) {
@@ -49,7 +49,7 @@ record SnapshotReads(KubernetesClient client, Redaction redaction) {
 
   private Answer list(Read.All read) {
     int most = read.kind().equals("Node") ? NODES : OBJECTS;
-    List<Resource> kept = new ArrayList<>();
+    List<ApiObject> kept = new ArrayList<>();
     try {
       return new Answer(
           new ObjectReads(client)
@@ -113,7 +113,7 @@ record SnapshotReads(KubernetesClient client, Redaction redaction) {
 
   private static LogLine line(String written) {
     int space = written.indexOf(' ');
-    Instant at = Fields.time(TextNode.valueOf(written.substring(0, Math.max(0, space))));
+    Instant at = ApiFields.time(TextNode.valueOf(written.substring(0, Math.max(0, space))));
     return new LogLine(
         at,
         (at.equals(Instant.EPOCH) ? written : written.substring(space + 1))

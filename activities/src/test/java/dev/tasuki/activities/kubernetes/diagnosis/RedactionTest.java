@@ -3,14 +3,14 @@ package dev.tasuki.activities.kubernetes.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.json.Json;
 import org.junit.jupiter.api.Test;
 
 class RedactionTest {
   private final Redaction redaction = new Redaction();
 
-  private Resource of(String kind, String json) {
+  private ApiObject of(String kind, String json) {
     return redaction.of(kind, Json.read(json, ObjectNode.class));
   }
 
@@ -22,7 +22,7 @@ class RedactionTest {
           {"name":"DB_PASSWORD","value":"hunter4"},{"name":"DB_URL","value":"postgres://app:hunter5@db:5432/shop?x=hunter6"},
           {"name":"OPAQUE","value":"Hunter7hunter"},{"name":"CACHE_HOST","value":"cache"}]}]}""";
     String applied = Json.write("{\"spec\":" + spec + "}");
-    Resource pod =
+    ApiObject pod =
         of(
             "Pod",
             "{\"metadata\":{\"name\":\"api\",\"annotations\":{\"note\":\"hunter8\",\"kubectl.kubernetes.io/last-applied-configuration\":"
@@ -32,12 +32,12 @@ class RedactionTest {
                 + "}");
     assertThat(Json.write(pod))
         .doesNotContainIgnoringCase("hunter")
-        .contains("postgres://db:5432", "\"cache\"", Resource.LAST_APPLIED);
+        .contains("postgres://db:5432", "\"cache\"", ApiObject.LAST_APPLIED);
   }
 
   @Test
   void aSecretLosesTheCopyInItsAnnotations() {
-    Resource secret =
+    ApiObject secret =
         of(
             "Secret",
             """
@@ -47,7 +47,7 @@ class RedactionTest {
 
   @Test
   void hiddenValuesAreEqualOnlyIfTheyWere() {
-    Resource map =
+    ApiObject map =
         of(
             "ConfigMap",
             """

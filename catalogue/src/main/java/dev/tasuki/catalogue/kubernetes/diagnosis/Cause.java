@@ -40,18 +40,18 @@ public record Cause(
     @Describe(
             value = "The cause in a sentence or two.",
             example = "{ en: Service/api selects no pod. }")
-        Wording summary,
+        Bilingual summary,
     @Describe(value = "What shows it.", example = "[ { en: kubectl-edit changed it 3m ago. } ]")
         @Bounds(max = "6")
-        List<Wording> evidence,
+        List<Bilingual> evidence,
     @Describe(value = "The rivals that were ruled out.", example = "[ { en: node n1 is Ready } ]")
         @Bounds(max = "6")
-        List<Wording> ruledOut,
+        List<Bilingual> ruledOut,
     @Describe(
             value = "What fails because of it.",
             example = "[ { en: Deployment/frontend logs errors. } ]")
         @Bounds(max = "6")
-        List<Wording> symptoms,
+        List<Bilingual> symptoms,
     @Describe(value = "The proposed fix.", example = "{ action: roll-back, toRevision: 40 }")
         Fix fix,
     @Describe(

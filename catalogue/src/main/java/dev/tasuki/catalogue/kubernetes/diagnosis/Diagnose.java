@@ -88,12 +88,12 @@ public final class Diagnose {
       @Describe(
               value = "The causes with their evidence and fixes, to be shown as it is.",
               example = "{ en: Service/api selects no pod. }")
-          Wording finding,
+          Bilingual finding,
       @Describe(
               value =
                   "What was ruled out, what changed and what was checked, to be shown as it is.",
               example = "{ en: Checked 3 workloads. }")
-          Wording details,
+          Bilingual details,
       @Describe(
               value = "Recent changes of the objects on the path, the latest first.",
               example = "[ { object: Service/api, field: spec.selector } ]")

@@ -56,7 +56,7 @@ public record Fix(
     @Describe(
             value = "The fix in words, or the instructions.",
             example = "{ en: A fix would uncordon n1. }")
-        Wording text) {
+        Bilingual text) {
   public Fix {
     names = List.copyOf(names);
   }

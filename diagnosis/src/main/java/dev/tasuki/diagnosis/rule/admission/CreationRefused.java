@@ -1,7 +1,7 @@
 package dev.tasuki.diagnosis.rule.admission;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.path.Refusal;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
@@ -36,7 +36,7 @@ public final class CreationRefused implements WorkloadRule {
                     .all("LimitRange", workload.namespace())
                     .forEach(range -> suspect.because(Text.of("diagnosis.limit-range", range)));
               }
-              Release.of(situation.cluster(), workload)
+              WorkloadRelease.of(situation.cluster(), workload)
                   .filter(
                       release ->
                           (release.previousServes() || situation.recent(release.at()))

@@ -3,16 +3,16 @@ package dev.tasuki.diagnosis.rule.admission;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.path.Refusal;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
@@ -24,7 +24,7 @@ public final class PodSecurityRefuses implements WorkloadRule {
 
   @Override
   public Optional<Suspect> check(Situation situation, Workload workload) {
-    Optional<Resource> namespace = situation.cluster().find("Namespace", "", workload.namespace());
+    Optional<ApiObject> namespace = situation.cluster().find("Namespace", "", workload.namespace());
     return Refusal.of(situation, workload)
         .map(Refusal::message)
         .filter(message -> message.contains("violates PodSecurity"))
@@ -51,15 +51,15 @@ public final class PodSecurityRefuses implements WorkloadRule {
                                   suspect
                                       .because(Phrases.changed(situation, edit))
                                       .fix(
-                                          Proposal.restore(
+                                          ProposedFix.restore(
                                                   one,
-                                                  "/metadata/labels" + Fields.step(LABEL),
+                                                  "/metadata/labels" + ApiFields.step(LABEL),
                                                   message.contains("\"restricted")
                                                       ? TextNode.valueOf("baseline")
                                                       : MissingNode.getInstance())
                                               .thenRestart(workload))));
               String fields = "ecurityContext|host[NPI]";
-              Release.of(situation.cluster(), workload)
+              WorkloadRelease.of(situation.cluster(), workload)
                   .filter(
                       release -> release.previousServes() && !release.touching(fields).isEmpty())
                   .ifPresent(release -> suspect.blame(situation, workload, release, fields));

@@ -2,15 +2,15 @@ package dev.tasuki.diagnosis.rule.admission;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.path.Refusal;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public final class QuotaRefuses implements WorkloadRule {
     return Refusal.of(situation, workload)
         .flatMap(
             refusal ->
-                Fields.group(QUOTA, refusal.message())
+                ApiFields.group(QUOTA, refusal.message())
                     .flatMap(name -> check(situation, workload, name, refusal.message())));
   }
 
@@ -49,22 +49,24 @@ public final class QuotaRefuses implements WorkloadRule {
         .cluster()
         .find("ResourceQuota", workload.namespace(), name)
         .ifPresent(quota -> propose(situation, workload, quota, message, suspect));
-    Release.of(situation.cluster(), workload)
+    WorkloadRelease.of(situation.cluster(), workload)
         .filter(release -> release.previousServes() && !release.touching("resources").isEmpty())
         .ifPresent(release -> suspect.blame(situation, workload, release, "resources"));
     return Optional.of(suspect);
   }
 
   private static void propose(
-      Situation situation, Workload workload, Resource quota, String message, Suspect suspect) {
+      Situation situation, Workload workload, ApiObject quota, String message, Suspect suspect) {
     suspect.because(Phrases.written(situation, quota));
-    Fields.group(DEMANDED, message)
+    ApiFields.group(DEMANDED, message)
         .filter(_ -> situation.recent(quota.created()))
         .ifPresent(
             resource ->
                 suspect.fix(
-                    Proposal.restore(
-                            quota, "/spec/hard" + Fields.step(resource), MissingNode.getInstance())
+                    ProposedFix.restore(
+                            quota,
+                            "/spec/hard" + ApiFields.step(resource),
+                            MissingNode.getInstance())
                         .thenRestart(workload)));
     Matcher requested = REQUESTED.matcher(message);
     if (requested.find()) {
@@ -72,11 +74,12 @@ public final class QuotaRefuses implements WorkloadRule {
       // One more, so that a rollout has room too.
       long pods = Math.max(0, workload.desired() - workload.live().size()) + 1;
       double needed =
-          Fields.quantity(quota.text("/status/used" + Fields.step(resource)))
-              + pods * Fields.quantity(requested.group(2));
-      if (needed > Fields.quantity(quota.text("/spec/hard" + Fields.step(resource)))) {
+          ApiFields.quantity(quota.text("/status/used" + ApiFields.step(resource)))
+              + pods * ApiFields.quantity(requested.group(2));
+      if (needed > ApiFields.quantity(quota.text("/spec/hard" + ApiFields.step(resource)))) {
         suspect.fix(
-            Proposal.raiseQuota(quota, resource, written(resource, needed)).thenRestart(workload));
+            ProposedFix.raiseQuota(quota, resource, written(resource, needed))
+                .thenRestart(workload));
       }
     }
   }

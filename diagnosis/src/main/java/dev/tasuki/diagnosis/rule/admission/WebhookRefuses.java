@@ -5,11 +5,11 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.path.Refusal;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public final class WebhookRefuses implements WorkloadRule {
     return Refusal.of(situation, workload)
         .flatMap(
             refusal ->
-                Fields.group(WEBHOOK, refusal.message())
+                ApiFields.group(WEBHOOK, refusal.message())
                     .map(name -> suspect(situation, workload, name, refusal.message())));
   }
 
@@ -33,7 +33,7 @@ public final class WebhookRefuses implements WorkloadRule {
       Situation situation, Workload workload, String name, String message) {
     Text summary = Text.of("diagnosis.webhook", name, workload, Phrases.quoted(message));
     Text advice = Text.of("diagnosis.webhook-advice");
-    for (Resource owner :
+    for (ApiObject owner :
         Stream.of("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration")
             .flatMap(situation.cluster()::all)
             .toList()) {
@@ -51,7 +51,8 @@ public final class WebhookRefuses implements WorkloadRule {
         String policy = "/webhooks/" + index + "/failurePolicy";
         return message.contains("failed calling") && owner.text(policy).equals("Fail")
             ? suspect.fix(
-                Proposal.restore(owner, policy, TextNode.valueOf("Ignore")).thenRestart(workload))
+                ProposedFix.restore(owner, policy, TextNode.valueOf("Ignore"))
+                    .thenRestart(workload))
             : suspect;
       }
     }

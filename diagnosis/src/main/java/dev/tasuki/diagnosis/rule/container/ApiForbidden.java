@@ -7,10 +7,10 @@ import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class ApiForbidden implements WorkloadRule {
 
   private static Suspect suspect(Situation situation, Workload workload, ErrorLine error) {
     String account = workload.template().at("/spec/serviceAccountName").asText("default");
-    List<Resource> bindings =
+    List<ApiObject> bindings =
         situation
             .cluster()
             .all("RoleBinding", workload.namespace())
@@ -54,7 +54,7 @@ public final class ApiForbidden implements WorkloadRule {
         bindings.stream()
             .map(binding -> binding.text("/roleRef/kind") + "/" + binding.text("/roleRef/name"))
             .toList();
-    Optional<Resource> edited =
+    Optional<ApiObject> edited =
         roles.stream()
             .flatMap(id -> situation.cluster().find(workload.namespace(), id).stream())
             .filter(role -> !Phrases.edited(situation, role, "rules").isEmpty())
@@ -63,7 +63,7 @@ public final class ApiForbidden implements WorkloadRule {
         new Suspect(
                 CauseKind.API_FORBIDDEN,
                 workload.namespace(),
-                edited.map(Resource::id).orElse("ServiceAccount/" + account),
+                edited.map(ApiObject::id).orElse("ServiceAccount/" + account),
                 Text.of(
                     "diagnosis.api-forbidden",
                     account,
@@ -74,10 +74,11 @@ public final class ApiForbidden implements WorkloadRule {
             .at(error.pod().name(), error.container())
             .advise(Text.of("diagnosis.api-forbidden-advice"));
     if (edited.isPresent()) {
-      Resource role = edited.get();
+      ApiObject role = edited.get();
       Writes.earlier(role, "/rules")
           .ifPresent(
-              rules -> suspect.fix(Proposal.restore(role, "/rules", rules).thenRestart(workload)));
+              rules ->
+                  suspect.fix(ProposedFix.restore(role, "/rules", rules).thenRestart(workload)));
       return suspect.because(Phrases.edited(situation, role, "rules"));
     }
     if (situation.cluster().hasAll("RoleBinding", workload.namespace())) {

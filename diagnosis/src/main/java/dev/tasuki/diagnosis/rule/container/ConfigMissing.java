@@ -5,10 +5,10 @@ import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.PodRule;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +47,7 @@ public final class ConfigMissing implements PodRule {
             ? (object.group(1).equals("secret") ? "Secret/" : "ConfigMap/") + object.group(2)
             : key.group(2) + "/" + key.group(3);
     String namespace = failure.workload().namespace();
-    Optional<Resource> present = failure.cluster().find(namespace, id);
+    Optional<ApiObject> present = failure.cluster().find(namespace, id);
     if (whole && present.isPresent()) {
       return Optional.empty();
     }
@@ -62,9 +62,9 @@ public final class ConfigMissing implements PodRule {
             .advise(Text.of("diagnosis.config-missing-advice"));
     present.ifPresent(
         source -> {
-          String pointer = "/data" + Fields.step(key.group(1));
+          String pointer = "/data" + ApiFields.step(key.group(1));
           Writes.earlier(source, pointer)
-              .ifPresent(value -> suspect.fix(Proposal.restore(source, pointer, value)));
+              .ifPresent(value -> suspect.fix(ProposedFix.restore(source, pointer, value)));
         });
     return Optional.of(failure.orRelease(suspect, "configMap|secret"));
   }

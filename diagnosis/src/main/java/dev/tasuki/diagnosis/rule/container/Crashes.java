@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.PodRule;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.values.message.Text;
@@ -40,7 +40,7 @@ public final class Crashes implements PodRule {
       suspect.advise(Text.of("diagnosis.crash-advice"));
     } else {
       suspect.fix(
-          Proposal.restart(failure.workload(), failure.situation().failing(failure.workload())));
+          ProposedFix.restart(failure.workload(), failure.situation().failing(failure.workload())));
     }
     return Optional.of(failure.orRelease(suspect, Failure.ANY_FIELD));
   }

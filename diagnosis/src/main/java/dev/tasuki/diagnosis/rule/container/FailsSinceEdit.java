@@ -1,6 +1,6 @@
 package dev.tasuki.diagnosis.rule.container;
 
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Failure;
@@ -28,7 +28,8 @@ public final class FailsSinceEdit implements PodRule {
     List<Pod> failing = situation.failing(failure.workload());
     List<Pod> healthy =
         failure.workload().ready().stream().filter(pod -> !failing.contains(pod)).toList();
-    Instant released = failure.release(Failure.ANY_FIELD).map(Release::at).orElse(Instant.EPOCH);
+    Instant released =
+        failure.release(Failure.ANY_FIELD).map(WorkloadRelease::at).orElse(Instant.EPOCH);
     return ConfigEdit.of(situation, failure.workload())
         .filter(edit -> edit.at().isAfter(released) && !container.started().isBefore(edit.at()))
         .filter(

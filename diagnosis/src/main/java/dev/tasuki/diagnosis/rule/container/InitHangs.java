@@ -5,8 +5,8 @@ import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.PodRule;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Container;
-import dev.tasuki.diagnosis.snapshot.Fields;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class InitHangs implements PodRule {
         String.join(
             " ",
             Stream.of("command", "args")
-                .flatMap(field -> Fields.texts(container.spec().path(field)).stream())
+                .flatMap(field -> ApiFields.texts(container.spec().path(field)).stream())
                 .toList());
     Suspect suspect =
         failure

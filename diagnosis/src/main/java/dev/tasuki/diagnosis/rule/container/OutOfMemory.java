@@ -1,16 +1,16 @@
 package dev.tasuki.diagnosis.rule.container;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.PodRule;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Container;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.Comparator;
@@ -51,7 +51,7 @@ public final class OutOfMemory implements PodRule {
                 () ->
                     failure
                         .suspect(CauseKind.MEMORY_LIMIT, killed)
-                        .fix(Proposal.raiseMemory(failure.workload(), container.name(), limit)));
+                        .fix(ProposedFix.raiseMemory(failure.workload(), container.name(), limit)));
     if (failure.workload().isJob() || failure.workload().resource().is("Pod")) {
       return Optional.of(suspect.advise(Text.of("diagnosis.memory-source")));
     }
@@ -74,9 +74,9 @@ public final class OutOfMemory implements PodRule {
   /** The pod has a lower limit than its template. */
   private static Optional<Suspect> injected(Failure failure, String limit, Text killed) {
     Workload workload = failure.workload();
-    Resource pod = failure.pod().resource();
+    ApiObject pod = failure.pod().resource();
     boolean ofPresent =
-        Release.of(failure.cluster(), workload)
+        WorkloadRelease.of(failure.cluster(), workload)
             .map(release -> release.pods().contains(failure.pod()))
             .orElse(true);
     Optional<String> asked =
@@ -86,12 +86,12 @@ public final class OutOfMemory implements PodRule {
             .findFirst();
     if (!ofPresent
         || asked
-            .filter(one -> one.isEmpty() || Fields.quantity(one) > Fields.quantity(limit))
+            .filter(one -> one.isEmpty() || ApiFields.quantity(one) > ApiFields.quantity(limit))
             .isEmpty()) {
       return Optional.empty();
     }
     boolean ranged = pod.annotation("kubernetes.io/limit-ranger").contains("limit");
-    List<Resource> setters =
+    List<ApiObject> setters =
         (ranged
                 ? failure.cluster().all("LimitRange", pod.namespace())
                 : failure
@@ -105,7 +105,7 @@ public final class OutOfMemory implements PodRule {
                                 .contains("\"pods\"")))
             .sorted(Comparator.comparing(Writes::written).reversed())
             .toList();
-    Resource object = setters.isEmpty() ? workload.resource() : setters.getFirst();
+    ApiObject object = setters.isEmpty() ? workload.resource() : setters.getFirst();
     Suspect suspect =
         failure
             .suspect(new Suspect(CauseKind.MEMORY_INJECTED, object, killed))
@@ -118,7 +118,7 @@ public final class OutOfMemory implements PodRule {
             .because(setters.isEmpty() ? Text.EMPTY : Phrases.written(failure.situation(), object));
     return Optional.of(
         ranged
-            ? suspect.fix(Proposal.raiseMemory(workload, failure.container().name(), limit))
+            ? suspect.fix(ProposedFix.raiseMemory(workload, failure.container().name(), limit))
             : suspect.advise(Text.of("diagnosis.memory-webhook-advice")));
   }
 }

@@ -2,16 +2,16 @@ package dev.tasuki.diagnosis.rule.network;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.path.Call;
-import dev.tasuki.diagnosis.path.Setting;
+import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -26,8 +26,8 @@ final class Addresses {
   private Addresses() {}
 
   /** The caller's recent release, if that changed where the address comes from. */
-  static Optional<Release> release(Situation situation, Workload caller, Call call) {
-    return Release.of(situation.cluster(), caller)
+  static Optional<WorkloadRelease> release(Situation situation, Workload caller, Call call) {
+    return WorkloadRelease.of(situation.cluster(), caller)
         .filter(
             release ->
                 (situation.recent(release.at()) || release.previousServes())
@@ -35,7 +35,7 @@ final class Addresses {
   }
 
   private static String fields(Call call) {
-    List<Setting> settings =
+    List<PodSetting> settings =
         Stream.concat(call.setting().stream(), call.portSetting().stream()).toList();
     return settings.isEmpty()
         ? "\\.(env|command|args)"
@@ -63,11 +63,11 @@ final class Addresses {
       Workload caller,
       Call call,
       Text summary,
-      Optional<Setting> wrong,
+      Optional<PodSetting> wrong,
       UnaryOperator<String> corrected) {
-    Optional<Resource> source =
+    Optional<ApiObject> source =
         wrong.flatMap(setting -> situation.cluster().find(caller.namespace(), setting.source()));
-    Optional<Release> release = release(situation, caller, call);
+    Optional<WorkloadRelease> release = release(situation, caller, call);
     Suspect suspect =
         new Suspect(
                 CauseKind.WRONG_ADDRESS,
@@ -81,24 +81,24 @@ final class Addresses {
     }
     source.ifPresent(
         map -> {
-          String pointer = "/data" + Fields.step(wrong.orElseThrow().key());
+          String pointer = "/data" + ApiFields.step(wrong.orElseThrow().key());
           String value = corrected.apply(map.text(pointer));
           Writes.dataEdit(situation.cluster(), map)
               .filter(edit -> situation.recent(edit.at()))
               .ifPresent(edit -> suspect.because(Phrases.changed(situation, edit)));
           if (!value.equals(map.text(pointer)) || Writes.earlier(map, pointer).isPresent()) {
             suspect.fix(
-                Proposal.restore(map, pointer, TextNode.valueOf(value)).thenRestart(caller));
+                ProposedFix.restore(map, pointer, TextNode.valueOf(value)).thenRestart(caller));
           }
         });
     return suspect;
   }
 
-  private static Text origin(Workload caller, Setting setting) {
+  private static Text origin(Workload caller, PodSetting setting) {
     long times =
         caller.containers().stream()
             .filter(one -> one.path("name").asText().equals(setting.container()))
-            .flatMap(one -> Fields.list(one.path("env")).stream())
+            .flatMap(one -> ApiFields.list(one.path("env")).stream())
             .filter(one -> one.path("name").asText().equals(setting.name()))
             .count();
     return times > 1

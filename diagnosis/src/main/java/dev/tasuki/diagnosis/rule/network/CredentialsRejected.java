@@ -1,10 +1,10 @@
 package dev.tasuki.diagnosis.rule.network;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorKind;
-import dev.tasuki.diagnosis.path.Setting;
+import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.CallRule;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
@@ -48,7 +48,7 @@ public final class CredentialsRejected implements CallRule {
     Optional<ConfigEdit> edited =
         edits.stream().filter(edit -> situation.recent(edit.at())).findFirst();
     List<String> secrets =
-        Setting.sources(caller).stream().filter(id -> id.startsWith("Secret/")).toList();
+        PodSetting.sources(caller).stream().filter(id -> id.startsWith("Secret/")).toList();
     String object =
         edited
             .map(edit -> edit.source().id())
@@ -76,8 +76,8 @@ public final class CredentialsRejected implements CallRule {
         edited.isEmpty()
             ? Stream.concat(Stream.of(caller), backends.stream()).toList()
             : List.<Workload>of()) {
-      Optional<Release> release =
-          Release.of(situation.cluster(), workload)
+      Optional<WorkloadRelease> release =
+          WorkloadRelease.of(situation.cluster(), workload)
               .filter(
                   one ->
                       situation.recent(one.at())

@@ -5,11 +5,11 @@ import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ClusterNames;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
-import dev.tasuki.diagnosis.snapshot.Selectors;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Optional;
 public final class DnsDown implements DnsRule {
   @Override
   public Optional<Suspect> check(Situation situation, Workload caller, Call call) {
-    Optional<Resource> service =
+    Optional<ApiObject> service =
         situation.cluster().find("Service", ClusterNames.NAMESPACE, ClusterNames.SERVICE);
     return situation
         .cluster()
@@ -47,13 +47,13 @@ public final class DnsDown implements DnsRule {
                             .because(
                                 Text.of(
                                     "diagnosis.zero", coredns, "Service/" + ClusterNames.SERVICE))
-                            .fix(Proposal.scale(workload, 2, false))
+                            .fix(ProposedFix.scale(workload, 2, false))
                         : suspect);
               }
               return service
                   .filter(
                       one ->
-                          !Selectors.has(one.at("/spec/selector"), workload.podLabels())
+                          !ApiSelectors.has(one.at("/spec/selector"), workload.podLabels())
                               && !Phrases.edited(situation, one, "spec.selector").isEmpty())
                   .map(
                       one ->
@@ -63,10 +63,10 @@ public final class DnsDown implements DnsRule {
                                   Text.of(
                                       "diagnosis.selects-none",
                                       one,
-                                      Fields.pairs(one.at("/spec/selector"))))
+                                      ApiFields.pairs(one.at("/spec/selector"))))
                               .because(Phrases.edited(situation, one, "spec.selector"))
                               .fix(
-                                  Proposal.restore(
+                                  ProposedFix.restore(
                                       one, "/spec/selector", SelectsNoPod.selector(workload))));
             });
   }

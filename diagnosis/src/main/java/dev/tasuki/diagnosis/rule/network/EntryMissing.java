@@ -3,14 +3,14 @@ package dev.tasuki.diagnosis.rule.network;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.path.Services;
 import dev.tasuki.diagnosis.path.Situation;
-import dev.tasuki.diagnosis.rule.Rule;
+import dev.tasuki.diagnosis.rule.ClusterRule;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.values.message.Text;
 import java.util.stream.Stream;
 
 /** The Service that was asked about is gone, and nothing else leads to the workload of its name. */
-public final class EntryMissing implements Rule {
+public final class EntryMissing implements ClusterRule {
   @Override
   public Stream<Suspect> check(Situation situation) {
     String of = situation.cluster().snapshot().asked().of();
@@ -37,7 +37,7 @@ public final class EntryMissing implements Rule {
                     .advise(
                         Text.of(
                             "diagnosis.expose",
-                            Fields.pairs(SelectsNoPod.selector(one)),
+                            ApiFields.pairs(SelectsNoPod.selector(one)),
                             Services.ports(one))));
   }
 }

@@ -1,11 +1,11 @@
 package dev.tasuki.diagnosis.rule.network;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorKind;
 import dev.tasuki.diagnosis.path.ErrorLine;
-import dev.tasuki.diagnosis.path.Setting;
+import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
@@ -70,7 +70,7 @@ public final class ErrorsRemain {
                                 && incoming.isEmpty()
                                 && situation.depth(workload) == 0
                                 && own.size() >= TELLING
-                                && !Setting.sources(workload).isEmpty()
+                                && !PodSetting.sources(workload).isEmpty()
                                 && ConfigEdit.of(situation, workload).findAny().isPresent())
                     .findFirst()
                     .map(_ -> CredentialsRejected.suspect(situation, workload, List.of(), shown)))
@@ -100,15 +100,15 @@ public final class ErrorsRemain {
   private static Optional<Suspect> changed(
       Situation situation, Workload workload, List<ErrorLine> errors, boolean itself) {
     String fields = itself ? "^(?!labels|annotations)" : WIRING;
-    Optional<Release> release =
-        Release.of(situation.cluster(), workload)
+    Optional<WorkloadRelease> release =
+        WorkloadRelease.of(situation.cluster(), workload)
             .filter(
                 one ->
                     situation.recent(one.at())
                         && !one.touching(fields).isEmpty()
                         && (itself || !errors.isEmpty())
                         && errors.stream().allMatch(error -> one.pods().contains(error.pod())));
-    Instant released = release.map(Release::at).orElse(Instant.EPOCH);
+    Instant released = release.map(WorkloadRelease::at).orElse(Instant.EPOCH);
     Optional<ConfigEdit> edit =
         ConfigEdit.of(situation, workload)
             .filter(

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.ClusterRule;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
-import dev.tasuki.diagnosis.rule.Rule;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * An Ingress sends to a Service or port that does not exist, or no longer where it was applied to.
  */
-public final class IngressMisroutes implements Rule {
+public final class IngressMisroutes implements ClusterRule {
   @Override
   public Stream<Suspect> check(Situation situation) {
     return situation
@@ -32,7 +32,7 @@ public final class IngressMisroutes implements Rule {
                     .limit(1));
   }
 
-  private static Stream<String> backends(Resource ingress) {
+  private static Stream<String> backends(ApiObject ingress) {
     return Stream.concat(
             Stream.of("/spec/defaultBackend/service"),
             IntStream.range(0, ingress.list("/spec/rules").size())
@@ -44,11 +44,11 @@ public final class IngressMisroutes implements Rule {
         .filter(pointer -> ingress.at(pointer).isObject());
   }
 
-  private static Optional<Suspect> check(Situation situation, Resource ingress, String pointer) {
+  private static Optional<Suspect> check(Situation situation, ApiObject ingress, String pointer) {
     String name = ingress.text(pointer + "/name");
     JsonNode port = ingress.at(pointer + "/port");
     String wanted = port.path("name").asText(port.path("number").asText());
-    Optional<Resource> service = situation.cluster().find("Service", ingress.namespace(), name);
+    Optional<ApiObject> service = situation.cluster().find("Service", ingress.namespace(), name);
     boolean noPort =
         service
             .map(one -> one.list("/spec/ports"))
@@ -87,14 +87,14 @@ public final class IngressMisroutes implements Rule {
             .because(Phrases.edited(situation, ingress, "spec"))
             .advise(Text.of("diagnosis.ingress-advice"));
     if (earlier.isPresent()) {
-      return Optional.of(suspect.fix(Proposal.restore(ingress, pointer, earlier.get())));
+      return Optional.of(suspect.fix(ProposedFix.restore(ingress, pointer, earlier.get())));
     }
     return Optional.of(
         service
             .map(
                 one ->
                     suspect.fix(
-                        Proposal.restore(
+                        ProposedFix.restore(
                             ingress,
                             pointer + "/port",
                             Json.mapper()

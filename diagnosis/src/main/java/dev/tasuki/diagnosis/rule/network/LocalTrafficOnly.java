@@ -5,10 +5,10 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +19,7 @@ public final class LocalTrafficOnly implements ServiceRule {
   private static final String FIELD = "/spec/internalTrafficPolicy";
 
   @Override
-  public Optional<Suspect> check(Situation situation, Call call, Resource service) {
+  public Optional<Suspect> check(Situation situation, Call call, ApiObject service) {
     Set<String> served =
         situation.backends(call).stream()
             .flatMap(one -> one.ready().stream())
@@ -42,7 +42,7 @@ public final class LocalTrafficOnly implements ServiceRule {
                                 .because(
                                     Phrases.edited(situation, service, "internalTrafficPolicy"))
                                 .fix(
-                                    Proposal.restore(
+                                    ProposedFix.restore(
                                         service, FIELD, TextNode.valueOf("Cluster")))));
   }
 }

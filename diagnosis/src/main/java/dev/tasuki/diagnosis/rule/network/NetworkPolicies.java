@@ -2,10 +2,10 @@ package dev.tasuki.diagnosis.rule.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Cluster;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
-import dev.tasuki.diagnosis.snapshot.Selectors;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.util.Comparator;
 import java.util.List;
@@ -32,15 +32,15 @@ record NetworkPolicies(Cluster cluster) {
    * @param other absent for anybody at all
    * @param port says whether an entry of a rule's ports fits
    */
-  List<Resource> blocking(
+  List<ApiObject> blocking(
       String direction, Peer own, Optional<Peer> other, Predicate<JsonNode> port) {
-    List<Resource> isolating =
+    List<ApiObject> isolating =
         cluster
             .all("NetworkPolicy", own.namespace())
             .filter(
                 policy ->
-                    Fields.texts(policy.at("/spec/policyTypes")).contains(direction)
-                        && Selectors.fits(policy.at("/spec/podSelector"), own.labels()))
+                    ApiFields.texts(policy.at("/spec/policyTypes")).contains(direction)
+                        && ApiSelectors.fits(policy.at("/spec/podSelector"), own.labels()))
             .sorted(Comparator.comparing(Writes::written).reversed())
             .toList();
     boolean allowed =
@@ -67,20 +67,20 @@ record NetworkPolicies(Cluster cluster) {
   }
 
   private static boolean any(JsonNode entries, Predicate<JsonNode> fits) {
-    return entries.isEmpty() || Fields.list(entries).stream().anyMatch(fits);
+    return entries.isEmpty() || ApiFields.list(entries).stream().anyMatch(fits);
   }
 
   private boolean fits(JsonNode peer, String home, Peer other) {
     Map<String, String> labels =
         cluster
             .find("Namespace", "", other.namespace())
-            .map(Resource::labels)
+            .map(ApiObject::labels)
             .orElse(Map.of("kubernetes.io/metadata.name", other.namespace()));
     boolean namespace =
         peer.has("namespaceSelector")
-            ? Selectors.fits(peer.path("namespaceSelector"), labels)
+            ? ApiSelectors.fits(peer.path("namespaceSelector"), labels)
             : home.equals(other.namespace());
     return peer.has("ipBlock")
-        || (namespace && Selectors.fits(peer.path("podSelector"), other.labels()));
+        || (namespace && ApiSelectors.fits(peer.path("podSelector"), other.labels()));
   }
 }

@@ -11,10 +11,10 @@ import dev.tasuki.diagnosis.path.Services;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.CallRule;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -92,7 +92,7 @@ public final class PolicyBlocks implements CallRule {
     int number = Services.target(servicePort, backend);
     List<String> names =
         backend.containers().stream()
-            .flatMap(one -> Fields.list(one.path("ports")).stream())
+            .flatMap(one -> ApiFields.list(one.path("ports")).stream())
             .filter(one -> one.path("containerPort").asInt() == number)
             .map(one -> one.path("name").asText())
             .toList();
@@ -100,7 +100,7 @@ public final class PolicyBlocks implements CallRule {
   }
 
   private static Optional<Suspect> suspect(
-      Situation situation, Call call, List<Resource> blocking, Function<Resource, Text> summary) {
+      Situation situation, Call call, List<ApiObject> blocking, Function<ApiObject, Text> summary) {
     return blocking.stream()
         .findFirst()
         .filter(policy -> call.fails() || situation.recent(Writes.written(policy)))
@@ -114,10 +114,10 @@ public final class PolicyBlocks implements CallRule {
               if (Writes.earlier(policy, "/spec").isPresent()
                   && !Writes.edits(policy).isEmpty()
                   && !Writes.drift(policy).isEmpty()) {
-                return suspect.fix(Proposal.restore(policy, "/spec", MissingNode.getInstance()));
+                return suspect.fix(ProposedFix.restore(policy, "/spec", MissingNode.getInstance()));
               }
               return blocking.size() == 1 && situation.recent(policy.created())
-                  ? suspect.fix(Proposal.delete(policy))
+                  ? suspect.fix(ProposedFix.delete(policy))
                   : suspect;
             });
   }

@@ -4,9 +4,9 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class ScaledToZero implements ServiceRule {
       Pattern.compile("^Scaled down .*?(?:to 0 from (\\d{1,6})|from (\\d{1,6}) to 0)$");
 
   @Override
-  public Optional<Suspect> check(Situation situation, Call call, Resource service) {
+  public Optional<Suspect> check(Situation situation, Call call, ApiObject service) {
     List<Workload> backends = situation.backends(call);
     if (backends.isEmpty()
         || !backends.stream().allMatch(one -> one.resource().at("/spec/replicas").asLong(1) == 0)) {
@@ -34,7 +34,7 @@ public final class ScaledToZero implements ServiceRule {
                 Text.of("diagnosis.zero", workload, service))
             .in(workload)
             .because(Phrases.scaled(situation, workload))
-            .fix(Proposal.scale(workload, before.orElse(1L), before.isPresent())));
+            .fix(ProposedFix.scale(workload, before.orElse(1L), before.isPresent())));
   }
 
   /** How many replicas it had, if an event says that it was scaled to none. */

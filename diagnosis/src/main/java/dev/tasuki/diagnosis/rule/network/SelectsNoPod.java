@@ -2,16 +2,16 @@ package dev.tasuki.diagnosis.rule.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.Services;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
-import dev.tasuki.diagnosis.snapshot.Selectors;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Optional;
 /** The selector of a Service fits no workload. */
 public final class SelectsNoPod implements ServiceRule {
   @Override
-  public Optional<Suspect> check(Situation situation, Call call, Resource service) {
+  public Optional<Suspect> check(Situation situation, Call call, ApiObject service) {
     if (!situation.backends(call).isEmpty() || !situation.services().endpoints(service).isEmpty()) {
       return Optional.empty();
     }
@@ -30,29 +30,31 @@ public final class SelectsNoPod implements ServiceRule {
                 CauseKind.SERVICE_SELECTOR,
                 service,
                 Text.of(
-                    "diagnosis.selects-none", service, Fields.pairs(service.at("/spec/selector"))))
+                    "diagnosis.selects-none",
+                    service,
+                    ApiFields.pairs(service.at("/spec/selector"))))
             .because(edited)
             .advise(Text.of("diagnosis.selects-none-advice"));
     meant(situation, service)
         .ifPresent(
             meant -> {
               suspect
-                  .because(Text.of("diagnosis.meant", meant, Fields.pairs(selector(meant))))
-                  .fix(Proposal.restore(service, "/spec/selector", selector(meant)));
-              Release.of(situation.cluster(), meant)
+                  .because(Text.of("diagnosis.meant", meant, ApiFields.pairs(selector(meant))))
+                  .fix(ProposedFix.restore(service, "/spec/selector", selector(meant)));
+              WorkloadRelease.of(situation.cluster(), meant)
                   .filter(
                       release ->
                           edited.isEmpty()
-                              && Selectors.has(
+                              && ApiSelectors.has(
                                   service.at("/spec/selector"),
-                                  Fields.map(release.previous().template().path("labels"))))
+                                  ApiFields.map(release.previous().template().path("labels"))))
                   .ifPresent(release -> suspect.blame(situation, meant, release, "^labels"));
             });
     return Optional.of(suspect);
   }
 
   /** The one workload that has the Service's name, or else its ports. */
-  static Optional<Workload> meant(Situation situation, Resource service) {
+  static Optional<Workload> meant(Situation situation, ApiObject service) {
     List<Workload> all =
         situation.workloads().stream()
             .filter(
@@ -68,7 +70,7 @@ public final class SelectsNoPod implements ServiceRule {
         .or(() -> byPort.stream().filter(_ -> byPort.size() == 1).findFirst());
   }
 
-  static boolean listens(Resource service, Workload workload) {
+  static boolean listens(ApiObject service, Workload workload) {
     return service.list("/spec/ports").stream()
         .anyMatch(port -> Services.ports(workload).contains(Services.target(port, workload)));
   }

@@ -5,11 +5,11 @@ import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.Services;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
-import dev.tasuki.diagnosis.snapshot.Selectors;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.Optional;
 /** A Service also sends to pods of workloads that do not have its port. */
 public final class SelectsOtherPods implements ServiceRule {
   @Override
-  public Optional<Suspect> check(Situation situation, Call call, Resource service) {
+  public Optional<Suspect> check(Situation situation, Call call, ApiObject service) {
     List<Workload> backends = situation.backends(call);
     Optional<Workload> meant =
         SelectsNoPod.meant(situation, service)
@@ -49,14 +49,14 @@ public final class SelectsOtherPods implements ServiceRule {
                           service,
                           Text.of(
                               "diagnosis.selects-others",
-                              Fields.pairs(service.at("/spec/selector")),
+                              ApiFields.pairs(service.at("/spec/selector")),
                               service,
                               Phrases.some(strangers)))
                       .because(edited);
-              return Selectors.has(SelectsNoPod.selector(one), strangers.getFirst().podLabels())
+              return ApiSelectors.has(SelectsNoPod.selector(one), strangers.getFirst().podLabels())
                   ? suspect.advise(Text.of("diagnosis.selects-others-advice", one))
                   : suspect.fix(
-                      Proposal.restore(service, "/spec/selector", SelectsNoPod.selector(one)));
+                      ProposedFix.restore(service, "/spec/selector", SelectsNoPod.selector(one)));
             });
   }
 }

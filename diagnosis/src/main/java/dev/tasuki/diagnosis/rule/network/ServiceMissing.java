@@ -9,10 +9,10 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.CallRule;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
-import dev.tasuki.diagnosis.snapshot.Fields;
 import dev.tasuki.diagnosis.snapshot.Pod;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
@@ -80,9 +80,9 @@ public final class ServiceMissing implements CallRule {
                     one.namespace().equals(namespace)
                         && one.resource().name().equals(address.service()))
             .findFirst();
-    List<Resource> others = situation.cluster().all("Service", namespace).toList();
+    List<ApiObject> others = situation.cluster().all("Service", namespace).toList();
     Optional<String> near =
-        NearestName.of(address.service(), others.stream().map(Resource::name).toList())
+        NearestName.of(address.service(), others.stream().map(ApiObject::name).toList())
             .or(
                 () ->
                     others.stream()
@@ -94,7 +94,7 @@ public final class ServiceMissing implements CallRule {
                                             port ->
                                                 address.port() > 1024
                                                     && port.path("port").asInt() == address.port()))
-                        .map(Resource::name)
+                        .map(ApiObject::name)
                         .findFirst());
     boolean edited =
         Addresses.release(situation, caller, call).isPresent()
@@ -129,7 +129,7 @@ public final class ServiceMissing implements CallRule {
                     one ->
                         Text.of(
                             "diagnosis.expose",
-                            Fields.pairs(SelectsNoPod.selector(one)),
+                            ApiFields.pairs(SelectsNoPod.selector(one)),
                             address.port() > 0 ? address.port() : Services.ports(one)))
                 .orElseGet(() -> Text.of("diagnosis.no-service-advice")));
   }

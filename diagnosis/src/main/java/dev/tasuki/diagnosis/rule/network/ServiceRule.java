@@ -5,7 +5,7 @@ import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.CallRule;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Finds a Service at fault. A flaw in one that nobody misses and nobody has touched is no cause.
  */
 public interface ServiceRule extends CallRule {
-  Optional<Suspect> check(Situation situation, Call call, Resource service);
+  Optional<Suspect> check(Situation situation, Call call, ApiObject service);
 
   @Override
   default Optional<Suspect> check(Situation situation, Call call) {
@@ -28,7 +28,7 @@ public interface ServiceRule extends CallRule {
         .flatMap(service -> check(situation, call, service));
   }
 
-  private static boolean suspected(Situation situation, Call call, Resource service) {
+  private static boolean suspected(Situation situation, Call call, ApiObject service) {
     String of = situation.cluster().snapshot().asked().of();
     return (call.caller().isEmpty() && (of.equals(service.id()) || of.startsWith("Ingress/")))
         || Stream.concat(

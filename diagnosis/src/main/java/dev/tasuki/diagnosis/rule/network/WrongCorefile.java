@@ -8,9 +8,9 @@ import dev.tasuki.diagnosis.path.ClusterNames;
 import dev.tasuki.diagnosis.path.ErrorKind;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class WrongCorefile implements DnsRule {
         .flatMap(map -> check(situation, call, map));
   }
 
-  private static Optional<Suspect> check(Situation situation, Call call, Resource map) {
+  private static Optional<Suspect> check(Situation situation, Call call, ApiObject map) {
     String corefile = map.text(FIELD);
     Text edited = Phrases.edited(situation, map, "data");
     Optional<String> override =
@@ -73,8 +73,9 @@ public final class WrongCorefile implements DnsRule {
             .because(edited)
             .advise(Text.of("diagnosis.corefile-advice"));
     if (override.isPresent() || Writes.earlier(map, FIELD).isPresent()) {
-      Proposal fix =
-          Proposal.restore(map, FIELD, TextNode.valueOf(corefile.replace(override.orElse(""), "")));
+      ProposedFix fix =
+          ProposedFix.restore(
+              map, FIELD, TextNode.valueOf(corefile.replace(override.orElse(""), "")));
       situation
           .cluster()
           .find("Deployment", ClusterNames.NAMESPACE, ClusterNames.COREDNS)

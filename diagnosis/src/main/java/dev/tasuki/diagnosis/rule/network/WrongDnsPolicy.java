@@ -3,11 +3,11 @@ package dev.tasuki.diagnosis.rule.network;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorKind;
 import dev.tasuki.diagnosis.path.Situation;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
@@ -22,8 +22,8 @@ public final class WrongDnsPolicy implements DnsRule {
     JsonNode spec = caller.template().path("spec");
     String policy = spec.path("dnsPolicy").asText("ClusterFirst");
     boolean host = spec.path("hostNetwork").asBoolean() && policy.equals("ClusterFirst");
-    Optional<Release> release =
-        Release.of(situation.cluster(), caller)
+    Optional<WorkloadRelease> release =
+        WorkloadRelease.of(situation.cluster(), caller)
             .filter(
                 one ->
                     (situation.recent(one.at()) || one.previousServes())
@@ -47,7 +47,7 @@ public final class WrongDnsPolicy implements DnsRule {
                     call.service().get()))
             .in(caller)
             .fix(
-                Proposal.restore(
+                ProposedFix.restore(
                     caller.resource(),
                     "/spec/template/spec/dnsPolicy",
                     TextNode.valueOf(host ? "ClusterFirstWithHostNet" : "ClusterFirst")));

@@ -5,15 +5,15 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorKind;
 import dev.tasuki.diagnosis.path.ErrorLine;
+import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Services;
-import dev.tasuki.diagnosis.path.Setting;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.CallRule;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -59,7 +59,7 @@ public final class WrongPort implements CallRule {
   }
 
   private static Optional<Suspect> check(
-      Situation situation, Workload caller, Call call, Resource service) {
+      Situation situation, Workload caller, Call call, ApiObject service) {
     List<String> ports = service.at("/spec/ports").findValuesAsText("port");
     int port = call.address().port();
     if (port == 0) {
@@ -89,7 +89,7 @@ public final class WrongPort implements CallRule {
       return Optional.of(
           new Suspect(CauseKind.WRONG_ADDRESS, service, summary)
               .because(edited)
-              .fix(Proposal.restore(service, "/spec/ports/0/port", IntNode.valueOf(port))));
+              .fix(ProposedFix.restore(service, "/spec/ports/0/port", IntNode.valueOf(port))));
     }
     return Optional.of(
         Addresses.suspect(
@@ -111,16 +111,16 @@ public final class WrongPort implements CallRule {
    * The variable with the port is gone, from the template or from the ConfigMap that was edited.
    */
   private static Optional<Suspect> withoutPort(
-      Situation situation, Workload caller, Call call, Resource service, List<String> ports) {
+      Situation situation, Workload caller, Call call, ApiObject service, List<String> ports) {
     if (call.setting().filter(host -> host.value().equals(call.address().host())).isEmpty()
         || call.errors().stream().anyMatch(error -> hasPort(error, ports))
         || ports.contains("80")
         || situation.backends(call).stream().allMatch(one -> one.ready().isEmpty())) {
       return Optional.empty();
     }
-    Setting host = call.setting().get();
+    PodSetting host = call.setting().get();
     List<String> maps =
-        Setting.environment(caller).stream().filter(id -> id.startsWith("ConfigMap/")).toList();
+        PodSetting.environment(caller).stream().filter(id -> id.startsWith("ConfigMap/")).toList();
     Optional<String> map =
         ConfigEdit.of(situation, caller)
             .map(edit -> edit.source().id())
@@ -157,7 +157,8 @@ public final class WrongPort implements CallRule {
             caller,
             call,
             summary,
-            map.map(id -> new Setting(host.container(), host.portName(), "", id, host.portName())),
+            map.map(
+                id -> new PodSetting(host.container(), host.portName(), "", id, host.portName())),
             _ -> ports.getFirst()));
   }
 }

@@ -2,15 +2,15 @@ package dev.tasuki.diagnosis.rule.network;
 
 import com.fasterxml.jackson.databind.node.IntNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorKind;
 import dev.tasuki.diagnosis.path.Services;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -19,7 +19,7 @@ import java.util.Optional;
 /** A Service sends to a port that its pods do not have. */
 public final class WrongTargetPort implements ServiceRule {
   @Override
-  public Optional<Suspect> check(Situation situation, Call call, Resource service) {
+  public Optional<Suspect> check(Situation situation, Call call, ApiObject service) {
     List<Workload> backends =
         situation.backends(call).stream().filter(one -> !one.ready().isEmpty()).toList();
     if (backends.isEmpty()) {
@@ -62,12 +62,12 @@ public final class WrongTargetPort implements ServiceRule {
                         ? port.path("port").asInt()
                         : declared.getFirst();
                 suspect.fix(
-                    Proposal.restore(
+                    ProposedFix.restore(
                         service,
                         "/spec/ports/" + service.list("/spec/ports").indexOf(port) + "/targetPort",
                         IntNode.valueOf(likeliest)));
               }
-              return Release.of(situation.cluster(), workload)
+              return WorkloadRelease.of(situation.cluster(), workload)
                   .filter(
                       release ->
                           edited.isEmpty()

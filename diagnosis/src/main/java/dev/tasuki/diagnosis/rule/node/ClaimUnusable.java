@@ -4,8 +4,8 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,7 +19,7 @@ public final class ClaimUnusable implements SchedulingRule {
   @Override
   public Optional<Suspect> check(Unplaced pod) {
     Failure failure = pod.failure();
-    return Fields.group(NOT_FOUND, pod.message())
+    return ApiFields.group(NOT_FOUND, pod.message())
         .or(
             () ->
                 pod.claimNames().stream()
@@ -48,7 +48,7 @@ public final class ClaimUnusable implements SchedulingRule {
                     .map(claim -> unbound(pod, claim)));
   }
 
-  private static Suspect unbound(Unplaced pod, Resource claim) {
+  private static Suspect unbound(Unplaced pod, ApiObject claim) {
     Failure failure = pod.failure();
     String type = claim.text("/spec/storageClassName");
     Suspect suspect =

@@ -6,8 +6,8 @@ import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
@@ -57,7 +57,7 @@ public final class Evicted implements WorkloadRule {
                     new Eviction(
                         pod.name(),
                         pod.node(),
-                        Fields.latest(Stream.of(pod.resource().created(), pod.worst().ended())),
+                        ApiFields.latest(Stream.of(pod.resource().created(), pod.worst().ended())),
                         pod.resource().text("/status/message"))),
         situation
             .cluster()
@@ -89,7 +89,7 @@ public final class Evicted implements WorkloadRule {
     Text evicted =
         Text.of(
             "diagnosis.evicted", last.pod(), workload, last.node(), situation.age(last.at()), said);
-    Optional<Resource> node = situation.cluster().find("Node", "", last.node());
+    Optional<ApiObject> node = situation.cluster().find("Node", "", last.node());
     return node.flatMap(one -> pressure(situation, one))
         .map(suspect -> suspect.because(evicted))
         .orElseGet(
@@ -100,7 +100,7 @@ public final class Evicted implements WorkloadRule {
   }
 
   /** Absent if the node reports none. */
-  static Optional<Suspect> pressure(Situation situation, Resource node) {
+  static Optional<Suspect> pressure(Situation situation, ApiObject node) {
     return Stream.of("DiskPressure", "MemoryPressure", "PIDPressure")
         .flatMap(type -> node.condition(type, "True").stream())
         .findFirst()
@@ -113,7 +113,7 @@ public final class Evicted implements WorkloadRule {
                             "diagnosis.pressure",
                             node,
                             pressure.path("type").asText(),
-                            situation.age(Fields.time(pressure.path("lastTransitionTime")))))
+                            situation.age(ApiFields.time(pressure.path("lastTransitionTime")))))
                     .advise(Text.of("diagnosis.pressure-advice", node.name())));
   }
 }

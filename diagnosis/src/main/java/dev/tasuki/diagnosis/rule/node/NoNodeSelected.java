@@ -3,8 +3,8 @@ package dev.tasuki.diagnosis.rule.node;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Selectors;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
@@ -14,7 +14,9 @@ public final class NoNodeSelected implements SchedulingRule {
   public Optional<Suspect> check(Unplaced pod) {
     Failure failure = pod.failure();
     String asked =
-        (Fields.pairs(pod.pod().at("/spec/nodeSelector")) + " " + Selectors.shown(pod.affinity()))
+        (ApiFields.pairs(pod.pod().at("/spec/nodeSelector"))
+                + " "
+                + ApiSelectors.shown(pod.affinity()))
             .strip();
     boolean none =
         failure.cluster().hasAll("Node", "")

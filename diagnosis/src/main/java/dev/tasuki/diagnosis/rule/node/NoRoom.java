@@ -3,8 +3,8 @@ package dev.tasuki.diagnosis.rule.node;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public final class NoRoom implements SchedulingRule {
     }
     Failure failure = pod.failure();
     Optional<String> tooLarge = tooLarge(pod);
-    String resource = tooLarge.or(() -> Fields.group(SHORT, pod.message())).orElse("cpu");
+    String resource = tooLarge.or(() -> ApiFields.group(SHORT, pod.message())).orElse("cpu");
     String asked =
         pod.pod().list("/spec/containers").stream()
             .map(one -> one.at("/resources/requests").path(resource).asText("0"))
@@ -47,7 +47,7 @@ public final class NoRoom implements SchedulingRule {
 
   /** A resource of which the pod asks for more than any node that it may use has. */
   static Optional<String> tooLarge(Unplaced pod) {
-    List<Resource> nodes = pod.eligible();
+    List<ApiObject> nodes = pod.eligible();
     return SHORT
         .matcher(pod.message())
         .results()
@@ -59,14 +59,15 @@ public final class NoRoom implements SchedulingRule {
                   pod.pod().list("/spec/containers").stream()
                       .mapToDouble(
                           one ->
-                              Fields.quantity(
+                              ApiFields.quantity(
                                   one.at("/resources/requests").path(resource).asText()))
                       .sum();
               return nodes.stream()
                   .map(node -> node.at("/status/allocatable"))
                   .allMatch(
                       has ->
-                          has.isObject() && Fields.quantity(has.path(resource).asText()) < asked);
+                          has.isObject()
+                              && ApiFields.quantity(has.path(resource).asText()) < asked);
             })
         .findFirst();
   }

@@ -6,8 +6,8 @@ import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
-import dev.tasuki.diagnosis.snapshot.Fields;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
@@ -41,7 +41,7 @@ public final class NodeDown implements WorkloadRule {
   }
 
   /** Absent if the node is Ready. */
-  static Optional<Suspect> of(Failure failure, Resource node) {
+  static Optional<Suspect> of(Failure failure, ApiObject node) {
     return node.condition("Ready", "Unknown")
         .or(() -> node.condition("Ready", "False"))
         .map(
@@ -54,7 +54,9 @@ public final class NodeDown implements WorkloadRule {
                             node,
                             failure.pod(),
                             failure.workload(),
-                            failure.situation().age(Fields.time(ready.path("lastTransitionTime"))),
+                            failure
+                                .situation()
+                                .age(ApiFields.time(ready.path("lastTransitionTime"))),
                             Phrases.quoted(ready.path("message").asText())))
                     .in(failure.workload())
                     .at(failure.pod().name(), "")

@@ -3,9 +3,9 @@ package dev.tasuki.diagnosis.rule.node;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ public final class NodesCordoned implements SchedulingRule {
   @Override
   public Optional<Suspect> check(Unplaced pod) {
     Failure failure = pod.failure();
-    List<Resource> cordoned =
+    List<ApiObject> cordoned =
         pod.eligible().stream().filter(node -> node.at("/spec/unschedulable").asBoolean()).toList();
     if (cordoned.isEmpty() || NoRoom.tooLarge(pod).isPresent()) {
       return Optional.empty();
@@ -37,6 +37,6 @@ public final class NodesCordoned implements SchedulingRule {
                             Phrases.edited(
                                 failure.situation(), cordoned.getFirst(), "spec.unschedulable"))
                         .because(pod.scheduler())
-                        .fix(Proposal.uncordon(cordoned))));
+                        .fix(ProposedFix.uncordon(cordoned))));
   }
 }

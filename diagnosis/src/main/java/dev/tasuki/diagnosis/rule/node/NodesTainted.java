@@ -6,9 +6,9 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.Comparator;
@@ -21,18 +21,18 @@ public final class NodesTainted implements SchedulingRule {
   @Override
   public Optional<Suspect> check(Unplaced pod) {
     Failure failure = pod.failure();
-    List<Resource> eligible = pod.eligible();
-    List<Resource> tainted =
+    List<ApiObject> eligible = pod.eligible();
+    List<ApiObject> tainted =
         eligible.stream().filter(node -> !taints(pod, node).isEmpty()).toList();
     // Most clusters have some tainted nodes by design. They are the cause only if no other is left.
     if (tainted.isEmpty() || tainted.size() < eligible.size()) {
       return Optional.empty();
     }
-    Resource node =
+    ApiObject node =
         tainted.stream()
             .max(
                 Comparator.comparing(
-                        (Resource one) ->
+                        (ApiObject one) ->
                             taints(pod, one).stream()
                                 .noneMatch(taint -> taint.startsWith("node-role.kubernetes.io/")))
                     .thenComparing(
@@ -40,7 +40,7 @@ public final class NodesTainted implements SchedulingRule {
                             Writes.edit(one, "spec.taints").map(Change::at).orElse(Instant.EPOCH)))
             .orElseThrow();
     String taint = taints(pod, node).getFirst();
-    List<Resource> alike =
+    List<ApiObject> alike =
         tainted.stream().filter(one -> taints(pod, one).contains(taint)).toList();
     Text edited = Phrases.edited(failure.situation(), node, "spec.taints");
     Suspect suspect =
@@ -54,7 +54,7 @@ public final class NodesTainted implements SchedulingRule {
             .because(pod.scheduler())
             .advise(Text.of("diagnosis.tainted-advice"));
     if (!edited.isEmpty() && !taint.contains("kubernetes.io/")) {
-      suspect.fix(Proposal.removeTaint(alike, taint));
+      suspect.fix(ProposedFix.removeTaint(alike, taint));
     }
     return NodeDown.of(failure, node)
         .or(
@@ -72,7 +72,7 @@ public final class NodesTainted implements SchedulingRule {
   }
 
   /** Those that keep the pod away, as KEY:EFFECT. */
-  private static List<String> taints(Unplaced pod, Resource node) {
+  private static List<String> taints(Unplaced pod, ApiObject node) {
     return node.list("/spec/taints").stream()
         .filter(taint -> !taint.path("effect").asText().equals("PreferNoSchedule"))
         .filter(

@@ -3,7 +3,7 @@ package dev.tasuki.diagnosis.rule.node;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Event;
+import dev.tasuki.diagnosis.snapshot.ApiEvent;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public final class Preempted implements SchedulingRule {
                     .advise(Text.of("diagnosis.preempted-advice", failure.workload())));
   }
 
-  private static Suspect suspect(Failure failure, Event event) {
+  private static Suspect suspect(Failure failure, ApiEvent event) {
     String name = event.resource().text("/related/name");
     String namespace = event.resource().text("/related/namespace");
     Optional<Workload> taker =

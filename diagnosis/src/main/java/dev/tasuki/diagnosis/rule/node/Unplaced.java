@@ -1,13 +1,13 @@
 package dev.tasuki.diagnosis.rule.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Resource;
-import dev.tasuki.diagnosis.snapshot.Selectors;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -41,7 +41,7 @@ public record Unplaced(Failure failure, String message) {
         .filter(_ -> failure.pod().node().isEmpty());
   }
 
-  Resource pod() {
+  ApiObject pod() {
     return failure.pod().resource();
   }
 
@@ -58,20 +58,20 @@ public record Unplaced(Failure failure, String message) {
   }
 
   /** The nodes that its nodeSelector and node affinity allow. */
-  List<Resource> selected() {
+  List<ApiObject> selected() {
     return failure
         .cluster()
         .all("Node")
         .filter(
             node ->
-                Selectors.has(pod().at("/spec/nodeSelector"), node.labels())
-                    && Selectors.admits(affinity(), node))
+                ApiSelectors.has(pod().at("/spec/nodeSelector"), node.labels())
+                    && ApiSelectors.admits(affinity(), node))
         .toList();
   }
 
   /** Those of them that can have its volumes too. */
-  List<Resource> eligible() {
-    List<Resource> volumes =
+  List<ApiObject> eligible() {
+    List<ApiObject> volumes =
         claims().stream()
             .flatMap(
                 claim ->
@@ -85,7 +85,8 @@ public record Unplaced(Failure failure, String message) {
             node ->
                 volumes.stream()
                     .allMatch(
-                        volume -> Selectors.admits(volume.at("/spec/nodeAffinity/required"), node)))
+                        volume ->
+                            ApiSelectors.admits(volume.at("/spec/nodeAffinity/required"), node)))
         .toList();
   }
 
@@ -93,7 +94,7 @@ public record Unplaced(Failure failure, String message) {
     return pod().at("/spec/volumes").findValuesAsText("claimName");
   }
 
-  List<Resource> claims() {
+  List<ApiObject> claims() {
     return claimNames().stream()
         .flatMap(
             name ->
@@ -112,8 +113,8 @@ public record Unplaced(Failure failure, String message) {
     return scaled.isEmpty()
             || placed == 0
             || placed >= workload.desired()
-            || failure.release(fields).filter(Release::previousServes).isPresent()
+            || failure.release(fields).filter(WorkloadRelease::previousServes).isPresent()
         ? failure.orRelease(suspect, fields)
-        : suspect.because(scaled).fix(Proposal.scale(workload, placed, false));
+        : suspect.because(scaled).fix(ProposedFix.scale(workload, placed, false));
   }
 }

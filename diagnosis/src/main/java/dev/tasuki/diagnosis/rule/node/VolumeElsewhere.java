@@ -4,7 +4,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
@@ -30,10 +30,10 @@ public final class VolumeElsewhere implements SchedulingRule {
                 claim ->
                     claim.id()
                         + " ("
-                        + String.join(", ", Fields.texts(claim.at("/spec/accessModes")))
+                        + String.join(", ", ApiFields.texts(claim.at("/spec/accessModes")))
                         + ")")
             .toList();
-    String selector = Fields.pairs(pod.pod().at("/spec/nodeSelector"));
+    String selector = ApiFields.pairs(pod.pod().at("/spec/nodeSelector"));
     Suspect suspect =
         failure
             .suspect(

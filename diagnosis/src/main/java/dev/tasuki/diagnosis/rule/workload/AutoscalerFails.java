@@ -5,15 +5,15 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.ClusterRule;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
-import dev.tasuki.diagnosis.rule.Rule;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Container;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A HorizontalPodAutoscaler cannot work, has an implausible target, or is at its maximum. */
-public final class AutoscalerFails implements Rule {
+public final class AutoscalerFails implements ClusterRule {
   private static final int LOW_PERCENT = 30;
 
   @Override
@@ -46,7 +46,7 @@ public final class AutoscalerFails implements Rule {
                     .map(suspect -> suspect.in(workload)));
   }
 
-  private static Optional<Suspect> check(Situation situation, Workload workload, Resource scaler) {
+  private static Optional<Suspect> check(Situation situation, Workload workload, ApiObject scaler) {
     boolean full =
         scaler
             .condition("ScalingLimited", "True")
@@ -70,7 +70,7 @@ public final class AutoscalerFails implements Rule {
                         "diagnosis.scaler-request", scaler, resource, bare.get().name(), workload))
                 .advise(Text.of("diagnosis.scaler-request-advice"));
         return Optional.of(
-            Release.of(situation.cluster(), workload)
+            WorkloadRelease.of(situation.cluster(), workload)
                 .filter(
                     release ->
                         situation.recent(release.at()) && !release.touching("requests").isEmpty())
@@ -95,7 +95,7 @@ public final class AutoscalerFails implements Rule {
                         scaler.number("/spec/maxReplicas")))
                 .because(Phrases.written(situation, scaler))
                 .fix(
-                    Proposal.restore(
+                    ProposedFix.restore(
                         scaler,
                         "/spec/metrics/" + i + "/resource/target/averageUtilization",
                         IntNode.valueOf(70))));
@@ -113,7 +113,7 @@ public final class AutoscalerFails implements Rule {
                       workload))
               .because(Phrases.edited(situation, scaler, "spec"))
               .fix(
-                  Proposal.restore(
+                  ProposedFix.restore(
                       scaler,
                       "/spec/maxReplicas",
                       LongNode.valueOf(Math.ceilDiv(scaler.number("/spec/maxReplicas") * 3, 2)))));

@@ -3,13 +3,13 @@ package dev.tasuki.diagnosis.rule.workload;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.ClusterRule;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
-import dev.tasuki.diagnosis.rule.Rule;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** An object was deleted, and a finalizer keeps it. */
-public final class FinalizerHolds implements Rule {
+public final class FinalizerHolds implements ClusterRule {
   /** These go away by themselves once nothing uses the object. */
   private static final Pattern BUILT_IN =
       Pattern.compile("foregroundDeletion|orphan|.*(kubernetes|k8s)\\.io/.*");
@@ -42,8 +42,8 @@ public final class FinalizerHolds implements Rule {
         .flatMap(one -> one.deleted().flatMap(at -> check(situation, one, at)).stream());
   }
 
-  private static Optional<Suspect> check(Situation situation, Resource object, Instant deleted) {
-    List<String> finalizers = Fields.texts(object.at("/metadata/finalizers"));
+  private static Optional<Suspect> check(Situation situation, ApiObject object, Instant deleted) {
+    List<String> finalizers = ApiFields.texts(object.at("/metadata/finalizers"));
     boolean own = finalizers.stream().allMatch(BUILT_IN.asMatchPredicate());
     if (finalizers.isEmpty()
         || situation.within(own ? Duration.ofMinutes(10) : Duration.ofSeconds(2), deleted)) {
@@ -64,6 +64,6 @@ public final class FinalizerHolds implements Rule {
         own
             ? suspect
             : suspect.fix(
-                Proposal.restore(object, "/metadata/finalizers", MissingNode.getInstance())));
+                ProposedFix.restore(object, "/metadata/finalizers", MissingNode.getInstance())));
   }
 }

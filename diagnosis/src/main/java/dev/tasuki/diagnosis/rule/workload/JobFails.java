@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Failure;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
-import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.Optional;
 public final class JobFails implements WorkloadRule {
   @Override
   public Optional<Suspect> check(Situation situation, Workload job) {
-    Resource object = job.resource();
+    ApiObject object = job.resource();
     Optional<JsonNode> failed =
         object.condition("Failed", "True").or(() -> object.condition("FailureTarget", "True"));
     boolean asked = !situation.subject().wide();
@@ -29,7 +29,7 @@ public final class JobFails implements WorkloadRule {
         || object.condition("Complete", "True").isPresent()
         || (!asked
             && failed
-                .filter(one -> situation.recent(Fields.time(one.path("lastTransitionTime"))))
+                .filter(one -> situation.recent(ApiFields.time(one.path("lastTransitionTime"))))
                 .isEmpty())) {
       return Optional.empty();
     }
@@ -77,7 +77,7 @@ public final class JobFails implements WorkloadRule {
             : new Suspect(
                 CauseKind.JOB_FAILED, job.resource(), Text.of("diagnosis.job-failed", job, reason));
     return job.resource().owner().startsWith("CronJob/")
-        ? suspect.fix(Proposal.rerun(job))
+        ? suspect.fix(ProposedFix.rerun(job))
         : suspect.advise(Text.of("diagnosis.job-recreate"));
   }
 
@@ -85,7 +85,7 @@ public final class JobFails implements WorkloadRule {
     return job.resource().at("/spec/suspend").asBoolean()
         ? new Suspect(
                 CauseKind.JOB_SUSPENDED, job.resource(), Text.of("diagnosis.job-suspended", job))
-            .fix(Proposal.restore(job.resource(), "/spec/suspend", BooleanNode.FALSE))
+            .fix(ProposedFix.restore(job.resource(), "/spec/suspend", BooleanNode.FALSE))
         : new Suspect(
                 CauseKind.JOB_RUNNING,
                 job.resource(),

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
-import dev.tasuki.diagnosis.snapshot.Resource;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.Optional;
@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class RolloutPaused implements WorkloadRule {
   @Override
   public Optional<Suspect> check(Situation situation, Workload workload) {
-    Resource object = workload.resource();
+    ApiObject object = workload.resource();
     if (!object.at("/spec/paused").asBoolean()
         || (!workload.lacksPods()
             && object.number("/status/updatedReplicas") >= workload.desired())) {
@@ -33,6 +33,6 @@ public final class RolloutPaused implements WorkloadRule {
                     workload.desired()))
             .in(workload)
             .because(Phrases.edited(situation, object, "spec.paused"))
-            .fix(Proposal.restore(object, "/spec/paused", MissingNode.getInstance())));
+            .fix(ProposedFix.restore(object, "/spec/paused", MissingNode.getInstance())));
   }
 }

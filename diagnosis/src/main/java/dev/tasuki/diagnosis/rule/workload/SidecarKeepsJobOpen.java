@@ -5,8 +5,8 @@ import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.rule.WorkloadRule;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Container;
-import dev.tasuki.diagnosis.snapshot.Fields;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
@@ -29,7 +29,7 @@ public final class SidecarKeepsJobOpen implements WorkloadRule {
                       asked
                           || !situation.within(
                               Duration.ofMinutes(1),
-                              Fields.time(one.status().at("/state/terminated/finishedAt"))))
+                              ApiFields.time(one.status().at("/state/terminated/finishedAt"))))
               .map(Container::name)
               .toList();
       List<String> running =

@@ -2,19 +2,19 @@ package dev.tasuki.diagnosis.rule.workload;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.ClusterRule;
 import dev.tasuki.diagnosis.rule.Failure;
 import dev.tasuki.diagnosis.rule.Phrases;
-import dev.tasuki.diagnosis.rule.Proposal;
-import dev.tasuki.diagnosis.rule.Rule;
+import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
-import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.stream.Stream;
 
 /** A rolling update was allowed to stop every pod before a new one was Ready. */
-public final class StrategyStopsAll implements Rule {
+public final class StrategyStopsAll implements ClusterRule {
   private static final String FIELD = "/spec/strategy/rollingUpdate";
 
   @Override
@@ -38,7 +38,7 @@ public final class StrategyStopsAll implements Rule {
                     .in(one)
                     .because(Phrases.edited(situation, one.resource(), "spec.strategy"))
                     .fix(
-                        Proposal.restore(
+                        ProposedFix.restore(
                             one.resource(),
                             FIELD,
                             Json.mapper()
@@ -49,6 +49,6 @@ public final class StrategyStopsAll implements Rule {
 
   private static boolean stopsAll(Workload workload) {
     String most = workload.resource().text(FIELD + "/maxUnavailable");
-    return most.equals("100%") || Fields.quantity(most) >= workload.desired();
+    return most.equals("100%") || ApiFields.quantity(most) >= workload.desired();
   }
 }

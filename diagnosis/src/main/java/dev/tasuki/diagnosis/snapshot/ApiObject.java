@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One object of the Kubernetes API. Two are equal if namespace, kind and name are. */
-public final class Resource {
+public final class ApiObject {
   /** The field in which a snapshot says which tool manages the object. */
   public static final String MANAGED_BY = "managedBy";
 
@@ -21,7 +21,7 @@ public final class Resource {
   private final String key;
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-  public Resource(JsonNode json) {
+  public ApiObject(JsonNode json) {
     this.json = json;
     this.key =
         key(
@@ -79,11 +79,11 @@ public final class Resource {
   }
 
   public List<JsonNode> list(String pointer) {
-    return Fields.list(at(pointer));
+    return ApiFields.list(at(pointer));
   }
 
   public Map<String, String> labels() {
-    return Fields.map(at("/metadata/labels"));
+    return ApiFields.map(at("/metadata/labels"));
   }
 
   public String annotation(String name) {
@@ -91,12 +91,12 @@ public final class Resource {
   }
 
   public Instant created() {
-    return Fields.time(at("/metadata/creationTimestamp"));
+    return ApiFields.time(at("/metadata/creationTimestamp"));
   }
 
   /** When it should have been gone; absent if nobody has deleted it. */
   public Optional<Instant> deleted() {
-    return Optional.of(Fields.time(at("/metadata/deletionTimestamp")))
+    return Optional.of(ApiFields.time(at("/metadata/deletionTimestamp")))
         .filter(Instant.EPOCH::isBefore);
   }
 
@@ -120,7 +120,7 @@ public final class Resource {
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof Resource resource && key.equals(resource.key);
+    return other instanceof ApiObject resource && key.equals(resource.key);
   }
 
   @Override

@@ -15,15 +15,15 @@ import java.util.regex.Pattern;
  * @param at when its template was first rolled out
  * @param pods those that have its template
  */
-public record Release(
+public record WorkloadRelease(
     long revision, Instant at, List<Pod> pods, Revision previous, List<Difference> differences) {
-  public Release {
+  public WorkloadRelease {
     pods = List.copyOf(pods);
     differences = List.copyOf(differences);
   }
 
   /** Absent if the workload has had only one release, or its last change was a rollback. */
-  public static Optional<Release> of(Cluster cluster, Workload workload) {
+  public static Optional<WorkloadRelease> of(Cluster cluster, Workload workload) {
     List<Revision> all = Revision.of(cluster, workload);
     if (all.isEmpty()) {
       return Optional.empty();
@@ -61,7 +61,7 @@ public record Release(
                     .findFirst())
         .map(
             previous ->
-                new Release(
+                new WorkloadRelease(
                     present.number(),
                     at,
                     pods,

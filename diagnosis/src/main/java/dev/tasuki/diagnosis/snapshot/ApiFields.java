@@ -15,12 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads JSON of the Kubernetes API. What is absent or of another shape is empty. */
-public final class Fields {
+public final class ApiFields {
   private static final Pattern QUANTITY =
       Pattern.compile(
           "([0-9]{1,20}(?:\\.[0-9]{1,20})?(?:[eE][-+]?[0-9]{1,2})?)(?:(m)|([kKMGTPE])(i?))?");
 
-  private Fields() {}
+  private ApiFields() {}
 
   public static List<JsonNode> list(JsonNode node) {
     return node.isArray() ? node.valueStream().toList() : List.of();

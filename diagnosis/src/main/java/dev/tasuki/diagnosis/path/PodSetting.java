@@ -1,8 +1,8 @@
 package dev.tasuki.diagnosis.path;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Cluster;
-import dev.tasuki.diagnosis.snapshot.Fields;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
@@ -19,25 +19,25 @@ import java.util.stream.Stream;
  * @param key its key there
  * @param value empty for that of a Secret
  */
-public record Setting(String container, String name, String value, String source, String key) {
+public record PodSetting(String container, String name, String value, String source, String key) {
   /** The name of a container's command line. */
   static final String COMMAND = "command";
 
   /** The variables of a workload. Of two with one name, the later one counts. */
-  public static List<Setting> variables(Cluster cluster, Workload workload) {
-    List<Setting> all = new ArrayList<>();
+  public static List<PodSetting> variables(Cluster cluster, Workload workload) {
+    List<PodSetting> all = new ArrayList<>();
     for (JsonNode container : workload.containers()) {
       String in = container.path("name").asText();
-      Map<String, Setting> named = new LinkedHashMap<>();
-      for (JsonNode from : Fields.list(container.path("envFrom"))) {
+      Map<String, PodSetting> named = new LinkedHashMap<>();
+      for (JsonNode from : ApiFields.list(container.path("envFrom"))) {
         String source = "ConfigMap/" + from.at("/configMapRef/name").asText();
         String prefix = from.path("prefix").asText();
         data(cluster, workload, source)
             .forEach(
                 (key, value) ->
-                    named.put(prefix + key, new Setting(in, prefix + key, value, source, key)));
+                    named.put(prefix + key, new PodSetting(in, prefix + key, value, source, key)));
       }
-      for (JsonNode variable : Fields.list(container.path("env"))) {
+      for (JsonNode variable : ApiFields.list(container.path("env"))) {
         String name = variable.path("name").asText();
         String source = source(variable.path("valueFrom"));
         String key = variable.findPath("key").asText();
@@ -45,11 +45,11 @@ public record Setting(String container, String name, String value, String source
             source.isEmpty()
                 ? variable.path("value").asText()
                 : data(cluster, workload, source).getOrDefault(key, "");
-        for (Setting earlier : named.values()) {
+        for (PodSetting earlier : named.values()) {
           value = value.replace("$(" + earlier.name() + ")", ShortText.of(earlier.value(), 300));
           value = ShortText.of(value, 1000);
         }
-        named.put(name, new Setting(in, name, value, source, key));
+        named.put(name, new PodSetting(in, name, value, source, key));
       }
       all.addAll(named.values());
     }
@@ -57,20 +57,20 @@ public record Setting(String container, String name, String value, String source
   }
 
   /** Its command lines, and the files that it mounts from ConfigMaps. */
-  static List<Setting> texts(Cluster cluster, Workload workload) {
-    List<Setting> all = new ArrayList<>();
+  static List<PodSetting> texts(Cluster cluster, Workload workload) {
+    List<PodSetting> all = new ArrayList<>();
     for (JsonNode container : workload.containers()) {
       String line =
-          String.join(" ", Fields.texts(container.path("command")))
+          String.join(" ", ApiFields.texts(container.path("command")))
               + " "
-              + String.join(" ", Fields.texts(container.path("args")));
-      all.add(new Setting(container.path("name").asText(), COMMAND, line, "", ""));
+              + String.join(" ", ApiFields.texts(container.path("args")));
+      all.add(new PodSetting(container.path("name").asText(), COMMAND, line, "", ""));
     }
     mounted(workload)
         .forEach(
             source ->
                 data(cluster, workload, source)
-                    .forEach((key, value) -> all.add(new Setting("", key, value, source, key))));
+                    .forEach((key, value) -> all.add(new PodSetting("", key, value, source, key))));
     return all;
   }
 
@@ -80,9 +80,10 @@ public record Setting(String container, String name, String value, String source
         .flatMap(
             container ->
                 Stream.concat(
-                    Fields.list(container.path("envFrom")).stream(),
-                    Fields.list(container.path("env")).stream().map(one -> one.path("valueFrom"))))
-        .map(Setting::source)
+                    ApiFields.list(container.path("envFrom")).stream(),
+                    ApiFields.list(container.path("env")).stream()
+                        .map(one -> one.path("valueFrom"))))
+        .map(PodSetting::source)
         .filter(source -> !source.isEmpty())
         .distinct()
         .toList();
@@ -94,12 +95,12 @@ public record Setting(String container, String name, String value, String source
   }
 
   private static Stream<String> mounted(Workload workload) {
-    return Fields.list(workload.template().at("/spec/volumes")).stream()
+    return ApiFields.list(workload.template().at("/spec/volumes")).stream()
         .flatMap(
             volume ->
                 Stream.concat(
-                    Stream.of(volume), Fields.list(volume.at("/projected/sources")).stream()))
-        .map(Setting::source)
+                    Stream.of(volume), ApiFields.list(volume.at("/projected/sources")).stream()))
+        .map(PodSetting::source)
         .filter(source -> !source.isEmpty() && !source.equals("ConfigMap/kube-root-ca.crt"));
   }
 
@@ -117,7 +118,7 @@ public record Setting(String container, String name, String value, String source
   private static Map<String, String> data(Cluster cluster, Workload workload, String source) {
     return cluster
         .find(workload.namespace(), source)
-        .<Map<String, String>>map(one -> Fields.map(one.at("/data")))
+        .<Map<String, String>>map(one -> ApiFields.map(one.at("/data")))
         .orElse(Map.of());
   }
 

@@ -2,13 +2,13 @@ package dev.tasuki.diagnosis.rule;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Wording;
-import dev.tasuki.diagnosis.change.Release;
+import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.change.Writes;
-import dev.tasuki.diagnosis.snapshot.Fields;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A fix with the text that describes it. */
-public final class Proposal {
+public final class ProposedFix {
   /** How a snapshot marks a value that it does not hold. */
   public static final String HIDDEN = "(hidden";
 
@@ -37,25 +37,25 @@ public final class Proposal {
   private List<String> names = List.of();
   private String thenRestart = "";
 
-  private Proposal(Fix.Action action, String namespace, String object, Text text) {
+  private ProposedFix(Fix.Action action, String namespace, String object, Text text) {
     this.action = action;
     this.namespace = namespace;
     this.object = object;
     this.text = text;
   }
 
-  private Proposal(Fix.Action action, Resource object, Text text) {
+  private ProposedFix(Fix.Action action, ApiObject object, Text text) {
     this(action, object.namespace(), object.id(), text);
   }
 
-  public static Proposal manual(Text instructions) {
-    return new Proposal(Fix.Action.MANUAL, "", "", instructions);
+  public static ProposedFix manual(Text instructions) {
+    return new ProposedFix(Fix.Action.MANUAL, "", "", instructions);
   }
 
-  public static Proposal rollBack(Workload workload, Release release) {
+  public static ProposedFix rollBack(Workload workload, WorkloadRelease release) {
     long to = release.previous().number();
-    Proposal fix =
-        new Proposal(
+    ProposedFix fix =
+        new ProposedFix(
             Fix.Action.ROLL_BACK,
             workload.resource(),
             release.previousServes()
@@ -71,7 +71,7 @@ public final class Proposal {
    * Puts back what was last applied there, or else sets the suggestion; a missing node removes the
    * field.
    */
-  public static Proposal restore(Resource object, String pointer, JsonNode suggestion) {
+  public static ProposedFix restore(ApiObject object, String pointer, JsonNode suggestion) {
     Optional<JsonNode> earlier = Writes.earlier(object, pointer);
     JsonNode value = earlier.orElse(suggestion);
     String path = pointer.substring(1).replace('/', '.').replace("~1", "/");
@@ -81,8 +81,8 @@ public final class Proposal {
         .anyMatch(one -> one.contains(HIDDEN) || one.contains("***") || one.length() > LONGEST)) {
       return manual(Text.of("diagnosis.fix-by-hand", path, object));
     }
-    Proposal fix =
-        new Proposal(
+    ProposedFix fix =
+        new ProposedFix(
             Fix.Action.SET_FIELD,
             object,
             earlier.isPresent()
@@ -98,8 +98,8 @@ public final class Proposal {
   }
 
   /** Sets the replica count, to one that an event has recorded or to a suggestion. */
-  public static Proposal scale(Workload workload, long replicas, boolean recorded) {
-    Proposal fix = restore(workload.resource(), "/spec/replicas", LongNode.valueOf(replicas));
+  public static ProposedFix scale(Workload workload, long replicas, boolean recorded) {
+    ProposedFix fix = restore(workload.resource(), "/spec/replicas", LongNode.valueOf(replicas));
     if (recorded) {
       fix.text = Text.of("diagnosis.fix-scale", workload, replicas);
       fix.after = String.valueOf(replicas);
@@ -108,9 +108,9 @@ public final class Proposal {
     return fix;
   }
 
-  public static Proposal restart(Workload workload, List<Pod> pods) {
-    Proposal fix =
-        new Proposal(
+  public static ProposedFix restart(Workload workload, List<Pod> pods) {
+    ProposedFix fix =
+        new ProposedFix(
             Fix.Action.RESTART,
             workload.resource(),
             Text.of("diagnosis.fix-restart", workload, Phrases.some(pods)));
@@ -118,13 +118,13 @@ public final class Proposal {
     return fix;
   }
 
-  public static Proposal uncordon(List<Resource> nodes) {
+  public static ProposedFix uncordon(List<ApiObject> nodes) {
     return ofNodes(
         Fix.Action.UNCORDON, nodes, Text.of("diagnosis.fix-uncordon", Phrases.some(nodes)));
   }
 
-  public static Proposal removeTaint(List<Resource> nodes, String taint) {
-    Proposal fix =
+  public static ProposedFix removeTaint(List<ApiObject> nodes, String taint) {
+    ProposedFix fix =
         ofNodes(
             Fix.Action.REMOVE_TAINT,
             nodes,
@@ -133,17 +133,17 @@ public final class Proposal {
     return fix;
   }
 
-  private static Proposal ofNodes(Fix.Action action, List<Resource> nodes, Text text) {
-    Proposal fix = new Proposal(action, nodes.getFirst(), text);
-    fix.names = nodes.stream().map(Resource::name).limit(50).toList();
+  private static ProposedFix ofNodes(Fix.Action action, List<ApiObject> nodes, Text text) {
+    ProposedFix fix = new ProposedFix(action, nodes.getFirst(), text);
+    fix.names = nodes.stream().map(ApiObject::name).limit(50).toList();
     return fix;
   }
 
   /** By half. */
-  public static Proposal raiseMemory(Workload workload, String container, String limit) {
-    String raised = (long) Math.ceil(Fields.quantity(limit) * 1.5 / (1 << 20)) + "Mi";
-    Proposal fix =
-        new Proposal(
+  public static ProposedFix raiseMemory(Workload workload, String container, String limit) {
+    String raised = (long) Math.ceil(ApiFields.quantity(limit) * 1.5 / (1 << 20)) + "Mi";
+    ProposedFix fix =
+        new ProposedFix(
             Fix.Action.RAISE_MEMORY, workload.resource(), Text.of("diagnosis.fix-memory", raised));
     fix.container = container;
     fix.before = limit;
@@ -151,22 +151,22 @@ public final class Proposal {
     return fix;
   }
 
-  public static Proposal raiseQuota(Resource quota, String resource, String limit) {
-    Proposal fix =
-        new Proposal(
+  public static ProposedFix raiseQuota(ApiObject quota, String resource, String limit) {
+    ProposedFix fix =
+        new ProposedFix(
             Fix.Action.RAISE_QUOTA, quota, Text.of("diagnosis.fix-quota", resource, limit));
-    fix.field = "/spec/hard" + Fields.step(resource);
+    fix.field = "/spec/hard" + ApiFields.step(resource);
     fix.before = quota.text(fix.field);
     fix.after = limit;
     return fix;
   }
 
-  public static Proposal delete(Resource object) {
-    return new Proposal(Fix.Action.DELETE, object, Text.of("diagnosis.fix-delete"));
+  public static ProposedFix delete(ApiObject object) {
+    return new ProposedFix(Fix.Action.DELETE, object, Text.of("diagnosis.fix-delete"));
   }
 
-  public static Proposal rerun(Workload job) {
-    return new Proposal(
+  public static ProposedFix rerun(Workload job) {
+    return new ProposedFix(
         Fix.Action.RERUN,
         job.resource(),
         Text.of("diagnosis.fix-rerun", job.resource().owner().replace("CronJob/", "")));
@@ -175,7 +175,7 @@ public final class Proposal {
   /**
    * The change takes effect only in new pods, or the controller would wait minutes to try again.
    */
-  public Proposal thenRestart(Workload workload) {
+  public ProposedFix thenRestart(Workload workload) {
     if (action != Fix.Action.MANUAL
         && workload
             .resource()
@@ -211,6 +211,6 @@ public final class Proposal {
         known,
         names,
         thenRestart,
-        Wording.of(words));
+        Bilingual.of(words));
   }
 }

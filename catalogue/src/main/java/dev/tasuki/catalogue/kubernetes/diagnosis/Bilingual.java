@@ -9,7 +9,7 @@ import java.util.Locale;
 
 /** A text in both languages, so that each translation of a runbook shows its own. */
 @TypeName("kubernetes.Diagnose.Wording")
-public record Wording(
+public record Bilingual(
     @Describe(value = "In English.", example = "Service/api selects no pod.") @Bounds(max = "1600")
         String en,
     @Describe(value = "In Japanese.", example = "Service/api に一致する Pod がありません。")
@@ -17,9 +17,9 @@ public record Wording(
         String ja) {
   private static final int MOST = 1600;
 
-  public static Wording of(Text text) {
+  public static Bilingual of(Text text) {
     Text line = text.oneLine();
-    return new Wording(
+    return new Bilingual(
         ShortText.of(line.english(), MOST),
         ShortText.of(line.in(Locale.JAPANESE).replace("。 ", "。"), MOST));
   }

@@ -1,9 +1,9 @@
 package dev.tasuki.diagnosis.path;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Pod;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.util.List;
 import java.util.Optional;
@@ -17,20 +17,20 @@ import java.util.Optional;
  * @param wide it is no single workload, so that other failures in the namespace are of interest
  * @param exists false if what was named is known not to exist
  */
-public record Subject(
-    List<Workload> workloads, List<Resource> services, boolean wide, boolean exists) {
-  public Subject {
+public record DiagnosisSubject(
+    List<Workload> workloads, List<ApiObject> services, boolean wide, boolean exists) {
+  public DiagnosisSubject {
     workloads = List.copyOf(workloads);
     services = List.copyOf(services);
   }
 
-  static Subject of(Cluster cluster, List<Workload> everywhere, Services services) {
+  static DiagnosisSubject of(Cluster cluster, List<Workload> everywhere, Services services) {
     Diagnose.Input asked = cluster.snapshot().asked();
     String namespace = asked.namespace();
     List<Workload> all =
         everywhere.stream().filter(one -> one.namespace().equals(namespace)).toList();
     if (asked.of().isEmpty()) {
-      return new Subject(
+      return new DiagnosisSubject(
           current(all),
           cluster.all("Service", namespace).toList(),
           true,
@@ -39,9 +39,9 @@ public record Subject(
     String kind = asked.of().substring(0, asked.of().indexOf('/'));
     String name = asked.of().substring(kind.length() + 1);
     boolean exists = !cluster.lacks(kind, namespace, name);
-    Optional<Resource> named = cluster.find(kind, namespace, name);
+    Optional<ApiObject> named = cluster.find(kind, namespace, name);
     if (kind.equals("Service") || kind.equals("Ingress")) {
-      List<Resource> entries =
+      List<ApiObject> entries =
           kind.equals("Service")
               ? named.stream().toList()
               : named.stream()
@@ -55,7 +55,7 @@ public record Subject(
       // An alert's "service" is often the name of a workload.
       List<Workload> alike =
           all.stream().filter(one -> one.resource().name().equals(name)).toList();
-      return new Subject(
+      return new DiagnosisSubject(
           !behind.isEmpty() ? behind : !alike.isEmpty() ? alike : current(all),
           entries,
           true,
@@ -78,7 +78,7 @@ public record Subject(
                   .toList();
           default -> all.stream().filter(one -> one.resource().id().equals(asked.of())).toList();
         };
-    return new Subject(
+    return new DiagnosisSubject(
         found,
         cluster
             .all("Service", namespace)
@@ -102,7 +102,7 @@ public record Subject(
         .toList();
   }
 
-  private static boolean follows(Resource later, Resource job) {
+  private static boolean follows(ApiObject later, ApiObject job) {
     return !job.owner().isEmpty()
         && later.owner().equals(job.owner())
         && later.created().isAfter(job.created());

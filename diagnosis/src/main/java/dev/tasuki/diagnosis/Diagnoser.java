@@ -2,21 +2,21 @@ package dev.tasuki.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.ManagedBy;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Wording;
 import dev.tasuki.diagnosis.change.Difference;
 import dev.tasuki.diagnosis.change.Timeline;
-import dev.tasuki.diagnosis.path.Setting;
+import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
-import dev.tasuki.diagnosis.snapshot.Resource;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.json.Json;
@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * The answer for a snapshot. It depends on nothing else, so the same snapshot gives the same
  * answer.
  */
-public final class Diagnosis {
+public final class Diagnoser {
   private static final int LISTED = 6;
   private static final ManagedBy NOBODY = new ManagedBy("", "", "");
 
@@ -41,19 +41,19 @@ public final class Diagnosis {
   private final Cluster cluster;
   private final List<Ranking.Ranked> causes;
 
-  private Diagnosis(Snapshot snapshot) {
+  private Diagnoser(Snapshot snapshot) {
     situation = new Situation(snapshot);
     cluster = situation.cluster();
     causes = Ranking.of(situation);
   }
 
   public static Diagnose.Output of(Snapshot snapshot) {
-    return new Diagnosis(snapshot).output();
+    return new Diagnoser(snapshot).output();
   }
 
   private Diagnose.Output output() {
     Optional<Workload> workload = situation.subject().workload();
-    List<Resource> services =
+    List<ApiObject> services =
         situation.calls().stream()
             .filter(call -> call.caller().map(situation::depth).orElse(0) >= 0)
             .flatMap(call -> call.service().stream())
@@ -65,24 +65,24 @@ public final class Diagnosis {
         workload.map(Workload::desired).orElse(0L),
         workload.map(Workload::available).orElse(0L),
         causes.stream().map(this::cause).toList(),
-        Wording.of(finding(services)),
-        Wording.of(details(services, changes)),
+        Bilingual.of(finding(services)),
+        Bilingual.of(details(services, changes)),
         changes,
         Stream.concat(situation.path().stream().map(Workload::resource), services.stream())
-            .map(Resource::key)
+            .map(ApiObject::key)
             .limit(50)
             .toList(),
         cluster.snapshot().unread().stream().limit(20).toList());
   }
 
-  private List<Change> changes(List<Resource> services) {
-    Stream<Resource> used =
+  private List<Change> changes(List<ApiObject> services) {
+    Stream<ApiObject> used =
         situation.path().stream()
             .flatMap(
                 one ->
-                    Setting.sources(one).stream()
+                    PodSetting.sources(one).stream()
                         .flatMap(id -> cluster.find(one.namespace(), id).stream()));
-    Stream<Resource> around =
+    Stream<ApiObject> around =
         Stream.of(
                 "NetworkPolicy",
                 "ResourceQuota",
@@ -91,12 +91,12 @@ public final class Diagnosis {
                 "Ingress",
                 "Role")
             .flatMap(cluster::all);
-    Stream<Resource> blamed =
+    Stream<ApiObject> blamed =
         causes.stream()
             .flatMap(one -> cluster.find(one.suspect.namespace(), one.suspect.object()).stream())
             .filter(
                 one -> situation.path().stream().map(Workload::resource).noneMatch(one::equals));
-    List<Resource> others =
+    List<ApiObject> others =
         Stream.of(services.stream(), used, around, blamed).flatMap(some -> some).toList();
     return Timeline.of(
             cluster,
@@ -118,7 +118,7 @@ public final class Diagnosis {
         suspect.pod(),
         suspect.container(),
         ranked.depth >= 0,
-        Wording.of(suspect.summary()),
+        Bilingual.of(suspect.summary()),
         worded(suspect.evidence()),
         worded(suspect.rivals()),
         worded(ranked.symptoms),
@@ -126,8 +126,8 @@ public final class Diagnosis {
         manager(suspect));
   }
 
-  private static List<Wording> worded(Collection<Text> texts) {
-    return texts.stream().limit(LISTED).map(Wording::of).toList();
+  private static List<Bilingual> worded(Collection<Text> texts) {
+    return texts.stream().limit(LISTED).map(Bilingual::of).toList();
   }
 
   private ManagedBy manager(Suspect suspect) {
@@ -135,7 +135,7 @@ public final class Diagnosis {
     return (fix.object().isEmpty()
             ? cluster.find(suspect.namespace(), suspect.object())
             : cluster.find(fix.namespace(), fix.object()))
-        .map(object -> object.json().path(Resource.MANAGED_BY))
+        .map(object -> object.json().path(ApiObject.MANAGED_BY))
         .filter(JsonNode::isObject)
         .map(by -> Json.convert(by, ManagedBy.class))
         .orElse(NOBODY);
@@ -152,7 +152,7 @@ public final class Diagnosis {
             " ", suspect.proposal().text(), Text.of("diagnosis.managed", by.tool(), by.name()));
   }
 
-  private Text finding(List<Resource> services) {
+  private Text finding(List<ApiObject> services) {
     List<Text> parts = new ArrayList<>();
     String of = cluster.snapshot().asked().of();
     if (!situation.subject().exists()) {
@@ -202,7 +202,7 @@ public final class Diagnosis {
     return joined(parts);
   }
 
-  private Text details(List<Resource> services, List<Change> changes) {
+  private Text details(List<ApiObject> services, List<Change> changes) {
     List<Text> parts = new ArrayList<>();
     causes.stream().limit(1).forEach(cause -> parts.add(rivals(cause.suspect)));
     if (!changes.isEmpty()) {
@@ -237,7 +237,7 @@ public final class Diagnosis {
         : Text.of("diagnosis.ruled-out", Text.join("; ", suspect.rivals()));
   }
 
-  private Text checked(List<Resource> services) {
+  private Text checked(List<ApiObject> services) {
     return Text.of(
         "diagnosis.checked",
         situation.examined().size(),

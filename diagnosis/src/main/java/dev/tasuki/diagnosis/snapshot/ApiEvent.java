@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.stream.Stream;
 
 /** A view of an Event. */
-public record Event(Resource resource) {
+public record ApiEvent(ApiObject resource) {
   public boolean is(String reason) {
     return resource.text("/reason").equals(reason);
   }
@@ -20,13 +20,13 @@ public record Event(Resource resource) {
 
   /** When it was last seen. Reporters fill in one of four times. */
   public Instant at() {
-    return Fields.latest(
+    return ApiFields.latest(
         Stream.of(
                 "/series/lastObservedTime",
                 "/lastTimestamp",
                 "/eventTime",
                 "/metadata/creationTimestamp")
-            .map(field -> Fields.time(resource.at(field))));
+            .map(field -> ApiFields.time(resource.at(field))));
   }
 
   /** Whether it is about this container, or about no container in particular. */
@@ -35,7 +35,7 @@ public record Event(Resource resource) {
     return field.isEmpty() || field.endsWith("{" + container.name() + "}");
   }
 
-  boolean isAbout(Resource object) {
+  boolean isAbout(ApiObject object) {
     String uid = resource.text("/involvedObject/uid");
     return about().equals(object.name())
         && object.is(resource.text("/involvedObject/kind"))

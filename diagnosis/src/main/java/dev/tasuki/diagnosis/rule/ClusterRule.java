@@ -4,6 +4,6 @@ import dev.tasuki.diagnosis.path.Situation;
 import java.util.stream.Stream;
 
 /** Finds causes that belong to no single workload or call. */
-public interface Rule {
+public interface ClusterRule {
   Stream<Suspect> check(Situation situation);
 }
