@@ -24,9 +24,6 @@ controllers:                              # its kubelet
   - each: /api/v1/namespaces/pull-$ROUND/pods
     when: vars.it.metadata.name == vars.pod && vars.it.status.containerStatuses[0].ready
     status: pod/image-pull-error
-  - each: /api/v1/namespaces/pull-$ROUND/pods
-    when: vars.it.metadata.name != vars.pod && vars.it.status.containerStatuses[0].imageID == ""
-    status: pod/ready
 alert: { name: KubeContainerWaiting, labels: { namespace: pull-$ROUND, pod: "${vars.pod}", reason: ErrImagePull } }
 finding: ["It would set registry.example/api:1.7@sha256:038d64929952cdd0bf339228a518241cc08643386b771da8df028bda8ecd9aaf"]
 params: { steady: 5s }
