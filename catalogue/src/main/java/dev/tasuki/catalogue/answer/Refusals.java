@@ -5,7 +5,6 @@ import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Collects why an action cannot give the answer that a test has for a step. */
 final class Refusals {
@@ -20,18 +19,38 @@ final class Refusals {
     this.action = action;
   }
 
-  /** Each sentence begins with the step, the action and the field. */
-  void add(String key, String field, Object... more) {
-    all.add(Text.of(key, Stream.concat(Stream.of(step, action, field), Stream.of(more)).toArray()));
+  void tooLong(String path, long length, long most) {
+    all.add(Text.of("answer.too-long", step, action, path, length, most));
+  }
+
+  void tooMany(String path, long count, long most) {
+    all.add(Text.of("answer.too-many", step, action, path, count, most));
+  }
+
+  void otherWord(String path, String words) {
+    all.add(Text.of("answer.other-word", step, action, path, words));
+  }
+
+  void pageToken(String path) {
+    all.add(Text.of("answer.page-token", step, action, path));
+  }
+
+  void overLimit(String path, long count, long limit) {
+    all.add(Text.of("answer.over-limit", step, action, path, count, limit));
+  }
+
+  void failsOverLimit(String path, long count, long limit) {
+    all.add(Text.of("answer.fails-over-limit", step, action, path, count, limit));
   }
 
   /** Refuses each value of {@code given} that is missing or different in {@code shown}. */
   void differences(String path, JsonNode given, JsonNode shown) {
     if (shown.isMissingNode()) {
       if (path.endsWith("metadata." + WholeObjects.MANAGED_FIELDS)) {
-        add("answer.replaced", path, "metadata.lastEdit: { time, manager }");
+        all.add(
+            Text.of("answer.replaced", step, action, path, "metadata.lastEdit: { time, manager }"));
       } else {
-        add("answer.removed", path);
+        all.add(Text.of("answer.removed", step, action, path));
       }
     } else if (given.isObject() && shown.isObject()) {
       given.forEachEntry((name, value) -> differences(at(path, name), value, shown.path(name)));
@@ -53,7 +72,7 @@ final class Refusals {
     }
     int from = same < QUOTED / 2 ? 0 : same - QUOTED / 4;
     String quoted = (from > 0 ? "…" : "") + ShortText.of(shown.substring(from).strip(), QUOTED);
-    add("answer.rewritten", path, quoted.replace('\n', ' '));
+    all.add(Text.of("answer.rewritten", step, action, path, quoted.replace('\n', ' ')));
   }
 
   List<Text> all() {

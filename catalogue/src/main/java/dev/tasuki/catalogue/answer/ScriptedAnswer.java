@@ -52,7 +52,7 @@ public record ScriptedAnswer(SortedMap<String, Object> output, List<Text> refusa
 
   private static void list(ArrayNode items, ContractFacts facts, JsonNode call, Refusals refusals) {
     if (items.size() > limit(facts, call)) {
-      refusals.add("answer.fails-over-limit", "items", items.size(), limit(facts, call));
+      refusals.failsOverLimit("items", items.size(), limit(facts, call));
     }
     List<String> asked = call.path("labelKeys").valueStream().map(JsonNode::asText).toList();
     for (int i = 0; i < items.size(); i++) {

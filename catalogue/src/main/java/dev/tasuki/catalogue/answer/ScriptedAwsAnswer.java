@@ -36,13 +36,13 @@ record ScriptedAwsAnswer(String service, String operation, long limit, Refusals 
     for (String token : paging.outputTokens()) {
       JsonNode given = answer.path(token);
       if (given.isTextual() ? !given.asText().isEmpty() : given.isObject() && !given.isEmpty()) {
-        refusals.add("answer.page-token", token);
+        refusals.pageToken(token);
       }
     }
     for (String list : paging.results()) {
       JsonNode items = answer.at(pointer(list));
       if (items.isArray() && items.size() > limit) {
-        refusals.add("answer.over-limit", list, items.size(), limit);
+        refusals.overLimit(list, items.size(), limit);
       }
     }
     // AWS's own word for it and "truncated" always agree.

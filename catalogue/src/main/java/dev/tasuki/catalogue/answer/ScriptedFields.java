@@ -59,7 +59,11 @@ final class ScriptedFields {
     long most = field.max().filter(max -> max.matches("\\d+")).map(Long::valueOf).orElse(-1L);
     long length = value.isTextual() ? value.asText().codePoints().count() : value.size();
     if (most >= 0 && length > most) {
-      refusals.add(value.isTextual() ? "answer.too-long" : "answer.too-many", path, length, most);
+      if (value.isTextual()) {
+        refusals.tooLong(path, length, most);
+      } else {
+        refusals.tooMany(path, length, most);
+      }
     }
   }
 
@@ -70,7 +74,7 @@ final class ScriptedFields {
         && !action.startsWith("aws.")
         && !field.words().isEmpty()
         && !field.words().contains(value.asText())) {
-      refusals.add("answer.other-word", path, String.join(", ", field.words()));
+      refusals.otherWord(path, String.join(", ", field.words()));
     }
   }
 
