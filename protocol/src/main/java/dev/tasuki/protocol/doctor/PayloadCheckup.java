@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * Whether the payload store can be used. It makes no folder: one that is missing may be a file
@@ -29,16 +30,19 @@ public final class PayloadCheckup implements Checkup {
   private final Optional<Path> folder;
   private final Messages messages;
   private final String user;
+  private final Function<Path, String> writer;
   private volatile boolean seen;
 
   public PayloadCheckup(Optional<Path> folder, Locale language) {
-    this(folder, language, System.getProperty("user.name", ""));
+    this(folder, language, FileUser.name(), FileUser::in);
   }
 
-  PayloadCheckup(Optional<Path> folder, Locale language, String user) {
+  PayloadCheckup(
+      Optional<Path> folder, Locale language, String user, Function<Path, String> writer) {
     this.folder = folder;
     this.messages = Messages.of(PayloadCheckup.class, language);
     this.user = user;
+    this.writer = writer;
   }
 
   @Override
@@ -71,7 +75,7 @@ public final class PayloadCheckup implements Checkup {
         return unwritable(at);
       }
       String owner = Files.getOwner(at).getName();
-      return owner.equals(user)
+      return owner.equals(user) || FileUser.isGroupVolume(at) || owner.equals(writer.apply(at))
           ? written(at)
           : Diagnosis.degraded(
               PART,

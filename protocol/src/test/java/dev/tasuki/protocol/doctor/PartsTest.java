@@ -30,7 +30,7 @@ final class PartsTest {
   }
 
   private Diagnosis store(Path at, String user) {
-    return new PayloadCheckup(Optional.of(at), Locale.ENGLISH, user).look().getFirst();
+    return new PayloadCheckup(Optional.of(at), Locale.ENGLISH, user, _ -> user).look().getFirst();
   }
 
   @Test
@@ -51,10 +51,18 @@ final class PartsTest {
   @Test
   void aPayloadStoreThatWasThereAndIsGoneKeepsEverybodyFromWorking() throws IOException {
     Path at = Files.createDirectory(folder.resolve("evidence"));
-    PayloadCheckup checkup = new PayloadCheckup(Optional.of(at), Locale.ENGLISH, USER);
+    PayloadCheckup checkup = new PayloadCheckup(Optional.of(at), Locale.ENGLISH);
     assertThat(checkup.look().getFirst().wrong()).isFalse();
     Files.move(at, folder.resolve("unmounted"));
     assertThat(checkup.look().getFirst().condition()).isEqualTo(Condition.BROKEN);
+  }
+
+  @Test
+  void aPayloadStoreThatGivesAllFilesOneOwnerIsGoodForAnyUser() {
+    PayloadCheckup checkup =
+        new PayloadCheckup(Optional.of(folder), Locale.ENGLISH, "10001", FileUser::in);
+    assertThat(checkup.look().getFirst().wrong()).isFalse();
+    assertThat(folder).isDirectoryNotContaining("glob:**.part");
   }
 
   @Test
