@@ -18,7 +18,7 @@ RUN set -eu; \
     }; \
     arguments worker dev.tasuki.worker.WorkerApplication >worker; \
     arguments starter dev.tasuki.starter.StarterApplication >starter; \
-    arguments cli "-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 dev.tasuki.cli.Tasuki" >tasuki
+    arguments cli "-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dtasuki.command=tasuki dev.tasuki.cli.Tasuki" >tasuki
 
 FROM ${BASE}
 COPY --from=release /opt/tasuki /opt/tasuki

@@ -100,10 +100,11 @@ spec:
         {{- end }}
         - name: management
           containerPort: {{ .port }}
+      # Up to ten minutes: on a node with no processor to spare, a restart would only begin the same work again.
       startupProbe:
         httpGet: { path: /health/live, port: management }
         periodSeconds: 2
-        failureThreshold: 90
+        failureThreshold: 300
       livenessProbe:
         httpGet: { path: /health/live, port: management }
         periodSeconds: 10
