@@ -267,6 +267,11 @@ public final class ToolsCache {
     return fetchedByScript("tinyproxy", "tinyproxy").resolve("tinyproxy");
   }
 
+  /** A folder with buildah, for {@code tools/buildah/image}. */
+  public Path fetchBuildah() {
+    return fetchedByScript("buildah", "buildah");
+  }
+
   private Path fetchedByScript(String name, String title) {
     Path fetch = home.resolve("tools").resolve(name).resolve("fetch");
     return cache.of(
