@@ -83,7 +83,7 @@ final class InClusterIT {
   }
 
   @Test
-  void theCommandsThatHelmPrintsWork() {
+  void theCommandsThatHelmPrintsFindNothingButTheMissingRightsForKarpenter() {
     List<String> commands =
         notes
             .lines()
@@ -92,11 +92,14 @@ final class InClusterIT {
             .toList();
 
     assertThat(commands).hasSize(3);
-    for (String command : commands) {
-      String said = kubectl.run(command.substring("kubectl ".length()).split(" "));
-      System.out.println(said);
-      assertThat(said).doesNotContain("./tasuki");
-    }
+    assertThat(typed(commands.get(0)).ofSuccess()).doesNotContain("./tasuki");
+    assertThat(typed(commands.get(1)).ofSuccess()).contains("can be read and written");
+    // As the notes say, the default roles for reading and for changing leave out Karpenter.
+    assertThat(typed(commands.get(2)).text())
+        .contains("can be read and written", "2 problems found")
+        .contains(
+            "(lacks \"get nodeclaims.karpenter.sh\")",
+            "(lacks \"delete nodeclaims.karpenter.sh\")");
   }
 
   @Test
@@ -259,6 +262,10 @@ final class InClusterIT {
         .valueStream()
         .mapToInt(deployment -> deployment.at("/status/readyReplicas").asInt())
         .sum();
+  }
+
+  private static ProgramOutput typed(String command) {
+    return ProgramOutput.of(kubectl.command(command.substring("kubectl ".length()).split(" ")));
   }
 
   private static ProgramOutput attempt(String... arguments) {
