@@ -36,6 +36,7 @@ import dev.tasuki.cli.run.AbortCommand;
 import dev.tasuki.cli.run.AnswerCommand;
 import dev.tasuki.cli.run.ApproveCommand;
 import dev.tasuki.cli.run.DenyCommand;
+import dev.tasuki.cli.run.DiagnoseCommand;
 import dev.tasuki.cli.run.DoneCommand;
 import dev.tasuki.cli.run.LocksCommand;
 import dev.tasuki.cli.run.PassCommand;
@@ -58,6 +59,7 @@ import picocli.CommandLine.Help;
 /** The commands of {@code tasuki} by reader, in the order of its help. Add a new command here. */
 public enum HelpSection {
   ON_CALL(
+      DiagnoseCommand.class,
       RunbooksCommand.class,
       DescribeCommand.class,
       PlanCommand.class,

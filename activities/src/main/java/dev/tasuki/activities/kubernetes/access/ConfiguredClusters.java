@@ -146,7 +146,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
     }
   }
 
-  private static KubernetesClient client(
+  static KubernetesClient client(
       ClusterRoute route, String cluster, Identity identity, Optional<BearerToken> token) {
     return new KubernetesClientBuilder()
         .withConfig(bounded(route.config(), identity))

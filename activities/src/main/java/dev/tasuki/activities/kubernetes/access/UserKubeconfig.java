@@ -1,0 +1,181 @@
+package dev.tasuki.activities.kubernetes.access;
+
+import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
+import io.fabric8.kubernetes.api.model.AuthInfo;
+import io.fabric8.kubernetes.api.model.Config;
+import io.fabric8.kubernetes.api.model.NamedAuthInfo;
+import io.fabric8.kubernetes.api.model.NamedCluster;
+import io.fabric8.kubernetes.api.model.NamedContext;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The kubeconfig of the user at a terminal, found as kubectl finds it. Unlike the Kubernetes client
+ * it never falls back to another context, a default address or a pod's service account.
+ */
+public final class UserKubeconfig {
+  private final List<Config> files;
+  private final Map<String, String> environment;
+  private final NamedContext context;
+  private final NamedCluster cluster;
+
+  /**
+   * Reads the file that is named, else those of {@code KUBECONFIG}, else {@code ~/.kube/config}.
+   *
+   * @throws RunbookException {@code TARGET_UNCONFIGURED}
+   */
+  public UserKubeconfig(
+      Optional<Path> file, Optional<String> wanted, Map<String, String> environment) {
+    this.environment = environment;
+    List<Path> paths = file.map(List::of).orElseGet(() -> usual(environment));
+    String names = paths.stream().map(Path::toString).collect(Collectors.joining(", "));
+    files = paths.stream().filter(Files::exists).map(UserKubeconfig::parse).toList();
+    if (files.isEmpty()) {
+      throw unusable(Text.of("user-kubeconfig.none", names));
+    }
+    List<String> known = all(Config::getContexts).map(NamedContext::getName).toList();
+    String contexts = known.isEmpty() ? "-" : String.join(", ", ShortList.of(known, 10));
+    String name =
+        Stream.concat(wanted.stream(), files.stream().map(Config::getCurrentContext))
+            .filter(one -> one != null && !one.isEmpty())
+            .findFirst()
+            .orElseThrow(() -> unusable(Text.of("user-kubeconfig.no-current", names, contexts)));
+    context =
+        all(Config::getContexts)
+            .filter(one -> name.equals(one.getName()) && one.getContext() != null)
+            .findFirst()
+            .orElseThrow(
+                () -> unusable(Text.of("user-kubeconfig.no-context", names, name, contexts)));
+    cluster =
+        all(Config::getClusters)
+            .filter(one -> Objects.equals(one.getName(), context.getContext().getCluster()))
+            .findFirst()
+            .filter(one -> one.getCluster() != null && one.getCluster().getServer() != null)
+            .filter(one -> !one.getCluster().getServer().isBlank())
+            .orElseThrow(() -> unusable(Text.of("user-kubeconfig.no-server", name, names)));
+  }
+
+  public String context() {
+    return context.getName();
+  }
+
+  /** The address of the API server, without a login that it may hold. */
+  public String server() {
+    return cluster.getCluster().getServer().replaceFirst("//[^/]*@", "//");
+  }
+
+  /**
+   * Logs in, and makes a client that the caller closes.
+   *
+   * @throws RunbookException {@code TARGET_UNCONFIGURED}
+   */
+  public KubernetesClient connect() {
+    Optional<NamedAuthInfo> user =
+        all(Config::getUsers)
+            .filter(one -> Objects.equals(one.getName(), context.getContext().getUser()))
+            .filter(one -> one.getUser() != null)
+            .findFirst();
+    user.ifPresent(this::logIn);
+    try {
+      io.fabric8.kubernetes.client.Config settings = io.fabric8.kubernetes.client.Config.empty();
+      KubeConfigUtils.merge(settings, context(), files.toArray(Config[]::new));
+      // Otherwise the client reads the file and runs the plugin again after a refusal.
+      user.map(one -> one.getUser().getToken())
+          .ifPresent(token -> settings.setOauthTokenProvider(() -> token));
+      Optional<String> proxy = Optional.ofNullable(cluster.getCluster().getProxyUrl());
+      proxy.ifPresent(settings::setHttpProxy);
+      proxy.ifPresent(settings::setHttpsProxy);
+      ClusterAccess access =
+          new ClusterAccess(
+              new ClusterAccess.Login.Kubeconfig(Optional.empty(), Optional.of(context())),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              proxy);
+      return ConfiguredClusters.client(
+          ClusterRoute.of(settings, access, Outbound.of(environment), environment::get),
+          context(),
+          Identity.READ,
+          Optional.empty());
+    } catch (RunbookException e) {
+      throw e;
+    } catch (RuntimeException mayQuoteAKey) {
+      throw unusable(
+          Text.of("user-kubeconfig.settings", context(), Text.unkeyed(CauseText.of(mayQuoteAKey))));
+    }
+  }
+
+  /** Replaces a plugin or a token's file by the credentials that it gives. */
+  private void logIn(NamedAuthInfo named) {
+    AuthInfo user = named.getUser();
+    Path file = KubeConfigUtils.getFileWithNamedAuthInfo(withFileOf(named)).toPath();
+    if (user.getExec() != null) {
+      new CredentialPlugin(user.getExec(), file, environment).logIn(user, cluster.getCluster());
+      user.setExec(null);
+    } else if (user.getTokenFile() != null) {
+      Path token = file.resolveSibling(user.getTokenFile());
+      try {
+        user.setToken(Files.readString(token).strip());
+      } catch (IOException e) {
+        throw unusable(
+            Text.of("user-kubeconfig.unreadable", token, Text.unkeyed(CauseText.ofFile(e))));
+      }
+    }
+  }
+
+  /** The client notes on each entry which file it came from, and reads that only of contexts. */
+  private static NamedContext withFileOf(NamedAuthInfo user) {
+    NamedContext carrier = new NamedContext();
+    user.getAdditionalProperties().forEach(carrier::setAdditionalProperty);
+    return carrier;
+  }
+
+  private <T> Stream<T> all(Function<Config, List<T>> part) {
+    return files.stream().map(part).filter(Objects::nonNull).flatMap(List::stream);
+  }
+
+  private static List<Path> usual(Map<String, String> environment) {
+    List<Path> listed =
+        Stream.of(environment.getOrDefault("KUBECONFIG", "").split(File.pathSeparator, -1))
+            .filter(name -> !name.isEmpty())
+            .map(Path::of)
+            .toList();
+    String home = environment.getOrDefault("HOME", System.getProperty("user.home"));
+    return listed.isEmpty() ? List.of(Path.of(home, ".kube", "config")) : listed;
+  }
+
+  private static Config parse(Path file) {
+    try {
+      return Files.readString(file).isBlank()
+          ? new Config()
+          : KubeConfigUtils.parseConfig(file.toAbsolutePath().toFile());
+    } catch (IOException e) {
+      throw unusable(
+          Text.of("user-kubeconfig.unreadable", file, Text.unkeyed(CauseText.ofFile(e))));
+    } catch (RuntimeException quotesTheFile) {
+      // Not kept as the cause: a parser quotes the text that it stopped at, which may be a token.
+      throw unusable(Text.of("user-kubeconfig.syntax", file));
+    }
+  }
+
+  static RunbookException unusable(Text message) {
+    return new RunbookException(RunbookError.TARGET_UNCONFIGURED, message);
+  }
+}

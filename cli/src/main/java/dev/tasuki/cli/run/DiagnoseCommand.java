@@ -1,0 +1,113 @@
+package dev.tasuki.cli.run;
+
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.Output;
+import dev.tasuki.cli.OutputCommand;
+import dev.tasuki.configuration.installation.DiagnoseRequest;
+import dev.tasuki.configuration.installation.Program;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.json.Json;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "diagnose",
+    description = {
+      "Names the cause of a failure in a Kubernetes namespace.",
+      "It only reads, with your kubeconfig, and needs neither Temporal nor tasuki.yml."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:no cause was found",
+      "1:a cause was found",
+      "2:wrong usage, or no such namespace, object or snapshot",
+      "3:the cluster could not be read, or only in part and no cause was found"
+    })
+public final class DiagnoseCommand extends OutputCommand {
+  private static final Pattern TARGET =
+      Pattern.compile(
+          "([a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?)"
+              + "(?:/([^/]+)/([a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?))?");
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "NAMESPACE[/KIND/NAME]",
+      descriptionKey = "target",
+      description = "What fails, such as shop or shop/deployment/api.")
+  Optional<String> target = Optional.empty();
+
+  @Option(
+      names = "--context",
+      paramLabel = "NAME",
+      description = "The context of the kubeconfig. Default: its current one.")
+  Optional<String> context = Optional.empty();
+
+  @Option(
+      names = "--kubeconfig",
+      paramLabel = "FILE",
+      description = "Default: KUBECONFIG, then ~/.kube/config.")
+  Optional<String> kubeconfig = Optional.empty();
+
+  @Option(
+      names = "--snapshot",
+      paramLabel = "FILE",
+      description =
+          "With a namespace, also writes what was read to this file. Without one, diagnoses the file.")
+  Optional<String> snapshot = Optional.empty();
+
+  @Option(names = "--json", description = "The same as --output json.")
+  boolean json;
+
+  @Override
+  public ExitCode execute() {
+    return switch (work(Program.DIAGNOSE, "1g", List.of(Json.write(request())))) {
+      case 0 -> ExitCode.DONE;
+      case 1 -> ExitCode.NO;
+      case 2 -> ExitCode.WRONG_USAGE;
+      default -> ExitCode.CANNOT_REACH;
+    };
+  }
+
+  DiagnoseRequest request() {
+    if (target.isEmpty() && (snapshot.isEmpty() || context.isPresent() || kubeconfig.isPresent())) {
+      throw wrongUsage("diagnose.no-target");
+    }
+    Optional<Matcher> parts = target.map(TARGET::matcher);
+    if (parts.isPresent() && !parts.get().matches()) {
+      throw wrongUsage("diagnose.target", TerminalText.line(target.orElseThrow()));
+    }
+    return new DiagnoseRequest(
+        parts.map(one -> one.group(1)),
+        parts
+            .filter(one -> one.group(2) != null)
+            .map(one -> kind(one.group(2)) + "/" + one.group(3))
+            .orElse(""),
+        snapshot,
+        kubeconfig,
+        context,
+        json || output == Output.json);
+  }
+
+  /** By any of the names that kubectl takes. */
+  private String kind(String typed) {
+    return switch (typed
+        .toLowerCase(Locale.ROOT)
+        .replaceFirst("\\.(apps|batch|networking\\.k8s\\.io)$", "")) {
+      case "deployment", "deployments", "deploy" -> "Deployment";
+      case "statefulset", "statefulsets", "sts" -> "StatefulSet";
+      case "daemonset", "daemonsets", "ds" -> "DaemonSet";
+      case "pod", "pods", "po" -> "Pod";
+      case "job", "jobs" -> "Job";
+      case "cronjob", "cronjobs", "cj" -> "CronJob";
+      case "service", "services", "svc" -> "Service";
+      case "ingress", "ingresses", "ing" -> "Ingress";
+      default -> throw wrongUsage("diagnose.kind", TerminalText.line(typed));
+    };
+  }
+}

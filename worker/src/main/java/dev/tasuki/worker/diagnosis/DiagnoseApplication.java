@@ -1,0 +1,162 @@
+package dev.tasuki.worker.diagnosis;
+
+import static dev.tasuki.worker.diagnosis.DiagnoseFailure.NOT_READ;
+import static dev.tasuki.worker.diagnosis.DiagnoseFailure.WRONG_INPUT;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
+import dev.tasuki.activities.kubernetes.access.UserKubeconfig;
+import dev.tasuki.activities.kubernetes.diagnosis.Gatherer;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.configuration.installation.DiagnoseRequest;
+import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.diagnosis.Diagnoser;
+import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.TerminalLanguage;
+import dev.tasuki.values.problem.CauseText;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Gathers or reads a snapshot and prints its diagnosis. The one argument is a {@link
+ * DiagnoseRequest}, and the exit code is that of the command.
+ */
+public final class DiagnoseApplication {
+  private static final Duration RECENT = Duration.ofHours(2);
+  private static final int NO_CAUSE = 0;
+  private static final int CAUSE_FOUND = 1;
+
+  /** For programs. */
+  private record Answer(
+      String namespace, String of, Instant at, @JsonUnwrapped Diagnose.Output diagnosis) {}
+
+  private final Map<String, String> environment;
+  private final Messages texts;
+  private final PrintWriter out;
+  private final PrintWriter err;
+
+  DiagnoseApplication(Map<String, String> environment, PrintWriter out, PrintWriter err) {
+    this.environment = environment;
+    this.texts = Messages.of(DiagnoseApplication.class, TerminalLanguage.of(environment));
+    this.out = out;
+    this.err = err;
+  }
+
+  public static void main(String[] arguments) {
+    System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
+    System.exit(
+        new DiagnoseApplication(
+                System.getenv(),
+                new PrintWriter(System.out, true, StandardCharsets.UTF_8),
+                new PrintWriter(System.err, true, StandardCharsets.UTF_8))
+            .run(Json.read(arguments[0], DiagnoseRequest.class)));
+  }
+
+  int run(DiagnoseRequest request) {
+    try {
+      return diagnose(request);
+    } catch (DiagnoseFailure e) {
+      return complain(String.valueOf(e.getMessage()), e.code());
+    } catch (RunbookException e) {
+      return complain(e.text().in(texts.language()), NOT_READ);
+    } catch (RuntimeException | OutOfMemoryError e) {
+      // Left to the JVM, the exit code would say that a cause was found.
+      if (environment.containsKey("TASUKI_DEBUG")) {
+        e.printStackTrace(err);
+      }
+      return complain(texts.text("failed", e.getClass().getSimpleName()), NOT_READ);
+    }
+  }
+
+  private int complain(String message, int code) {
+    err.println("tasuki: " + TerminalText.line(message, 2_000));
+    return code;
+  }
+
+  private int diagnose(DiagnoseRequest request) {
+    Optional<SnapshotFile> file =
+        request.snapshot().map(name -> new SnapshotFile(Path.of(name), texts));
+    if (request.namespace().isEmpty()) {
+      SnapshotFile stored = file.orElseThrow();
+      return answer(stored.read(), texts.text("source.file", stored.file()), request.json());
+    }
+    UserKubeconfig kubeconfig =
+        new UserKubeconfig(request.kubeconfig().map(Path::of), request.context(), environment);
+    Snapshot snapshot =
+        gather(kubeconfig, new Diagnose.Input(request.namespace().get(), request.of(), RECENT));
+    if (file.isPresent()) {
+      file.get().write(snapshot);
+      err.println(texts.text("snapshot.written", file.get().file()));
+    }
+    return answer(snapshot, texts.text("source.context", kubeconfig.context()), request.json());
+  }
+
+  private Snapshot gather(UserKubeconfig kubeconfig, Diagnose.Input input) {
+    try (KubernetesClient client = kubeconfig.connect()) {
+      // A refusal shows after one request, and a new JVM's first connection costs no read its time.
+      client.raw("/api/v1/namespaces/" + input.namespace() + "/pods?limit=1");
+      return new Gatherer(client, InstantSource.system()).gather(input);
+    } catch (KubernetesClientException e) {
+      throw new DiagnoseFailure(NOT_READ, refusal(kubeconfig, input.namespace(), e));
+    }
+  }
+
+  private String refusal(UserKubeconfig kubeconfig, String namespace, KubernetesClientException e) {
+    String context = kubeconfig.context();
+    if (e.getCode() <= 0) {
+      String why = Sentences.in(CauseText.of(e), texts.language());
+      return texts.text("unreachable", kubeconfig.server(), context, why)
+          + Outbound.of(environment)
+              .proxyFor(URI.create(kubeconfig.server()))
+              .map(proxy -> " " + texts.text("unreachable.proxy", proxy))
+              .orElse("");
+    }
+    return switch (e.getCode()) {
+      case 401 -> texts.text("unauthorized", kubeconfig.server(), context);
+      case 403 -> texts.text("denied", context, namespace, KubernetesFailures.text(e));
+      default ->
+          texts.text("answered", kubeconfig.server(), e.getCode(), KubernetesFailures.text(e));
+    };
+  }
+
+  private int answer(Snapshot snapshot, String source, boolean json) {
+    Diagnose.Input asked = snapshot.asked();
+    Cluster cluster = new Cluster(snapshot);
+    if (cluster.lacks("Namespace", "", asked.namespace())) {
+      throw new DiagnoseFailure(WRONG_INPUT, texts.text("no-namespace", asked.namespace(), source));
+    }
+    Diagnose.Output found = Diagnoser.of(snapshot);
+    String[] named = asked.of().split("/", 2);
+    boolean gone = named.length == 2 && cluster.lacks(named[0], asked.namespace(), named[1]);
+    if (gone && found.causes().isEmpty() && found.workload().isEmpty()) {
+      throw new DiagnoseFailure(
+          WRONG_INPUT, texts.text("no-object", asked.of(), asked.namespace(), source));
+    }
+    out.print(
+        json
+            ? Json.write(new Answer(asked.namespace(), asked.of(), snapshot.at(), found)) + "\n"
+            : new DiagnosisText(texts, ZoneId.systemDefault(), snapshot)
+                .write(found, source, gone));
+    out.flush();
+    if (!found.causes().isEmpty()) {
+      return CAUSE_FOUND;
+    }
+    return snapshot.unread().isEmpty() ? NO_CAUSE : NOT_READ;
+  }
+}

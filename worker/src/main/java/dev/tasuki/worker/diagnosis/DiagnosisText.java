@@ -1,0 +1,151 @@
+package dev.tasuki.worker.diagnosis;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.message.Messages;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** A diagnosis for a terminal. Whatever came from the cluster is cleaned of control characters. */
+final class DiagnosisText {
+  private static final int LISTED = 6;
+  private static final int LONGEST = 1_700;
+
+  private final Messages texts;
+  private final DateTimeFormatter time;
+  private final Snapshot snapshot;
+  private final StringBuilder text = new StringBuilder();
+
+  DiagnosisText(Messages texts, ZoneId zone, Snapshot snapshot) {
+    this.texts = texts;
+    this.time = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx", Locale.ROOT).withZone(zone);
+    this.snapshot = snapshot;
+  }
+
+  /**
+   * The whole answer.
+   *
+   * @param source where the snapshot came from, in words
+   * @param gone what was asked about does not exist
+   */
+  String write(Diagnose.Output found, String source, boolean gone) {
+    Diagnose.Input asked = snapshot.asked();
+    String target = asked.namespace() + (asked.of().isEmpty() ? "" : "/" + asked.of());
+    line(0, texts.text("head", target, source, time.format(snapshot.at())));
+    if (gone) {
+      line(0, texts.text("gone", asked.of(), asked.namespace()));
+    }
+    if (!found.workload().isEmpty()) {
+      line(0, texts.text("available", found.workload(), found.available(), found.desired()));
+    }
+    for (int i = 0; i < found.causes().size(); i++) {
+      cause(i + 1, found.causes().get(i));
+    }
+    if (found.causes().isEmpty()) {
+      text.append('\n');
+      line(0, texts.text(snapshot.unread().isEmpty() ? "nothing" : "nothing.incomplete"));
+    }
+    text.append('\n');
+    list(0, "changes", found.changes().stream().map(this::change).toList());
+    line(0, texts.text("checked", snapshot.objects().size(), snapshot.logs().size()));
+    if (!found.checked().isEmpty()) {
+      line(1, texts.text("path", few(found.checked())));
+    }
+    line(0, texts.text("unchecked"));
+    unread();
+    line(1, "- " + texts.text("unchecked.always"));
+    return text.toString();
+  }
+
+  private void cause(int rank, Cause cause) {
+    text.append('\n');
+    line(0, texts.text("cause", rank, said(cause.summary())));
+    if (!cause.namespace().isEmpty() && !cause.namespace().equals(snapshot.asked().namespace())) {
+      line(1, texts.text("cause.namespace", cause.namespace()));
+    }
+    if (!cause.related()) {
+      line(1, texts.text("cause.unrelated"));
+    }
+    list(1, "evidence", said(cause.evidence()));
+    list(
+        1,
+        "symptoms",
+        said(cause.symptoms().stream().filter(one -> !cause.evidence().contains(one)).toList()));
+    list(1, "ruled-out", said(cause.ruledOut()));
+    line(1, texts.text("fix", said(cause.fix().text())));
+  }
+
+  private String change(Change change) {
+    String what =
+        change.field().isEmpty()
+            ? texts.text("change.created")
+            : change.before().equals(change.after())
+                ? change.field()
+                : "%s: %s -> %s"
+                    .formatted(change.field(), value(change.before()), value(change.after()));
+    return "%s  %s  %s%s"
+        .formatted(
+            time.format(change.at()),
+            near(change.namespace() + "/" + change.object()),
+            what,
+            change.by().isEmpty() ? "" : " (" + change.by() + ")");
+  }
+
+  private String value(String value) {
+    return value.isEmpty() ? texts.text("change.no-value") : value;
+  }
+
+  private void unread() {
+    for (Unread.Why why : Unread.Why.values()) {
+      List<Unread> these = snapshot.unread().stream().filter(one -> one.why() == why).toList();
+      if (!these.isEmpty()) {
+        String key = "unread." + why.name().toLowerCase(Locale.ROOT);
+        line(1, "- " + texts.text(key, few(these.stream().map(Unread::what).toList())));
+        if (!these.getFirst().message().isEmpty()) {
+          line(2, these.getFirst().message());
+        }
+      }
+    }
+  }
+
+  private String few(List<String> keys) {
+    String first = keys.stream().limit(LISTED).map(this::near).collect(Collectors.joining(", "));
+    return keys.size() > LISTED ? first + " " + texts.text("more", keys.size() - LISTED) : first;
+  }
+
+  /** Without the namespace that was asked about. */
+  private String near(String key) {
+    String home = snapshot.asked().namespace() + "/";
+    return key.startsWith(home) ? key.substring(home.length()) : key.replaceFirst("^/", "");
+  }
+
+  private void list(int depth, String heading, List<String> items) {
+    if (!items.isEmpty()) {
+      line(depth, texts.text(heading));
+      items.stream().limit(LISTED).forEach(item -> line(depth + 1, "- " + item));
+      if (items.size() > LISTED) {
+        line(depth + 1, texts.text("more", items.size() - LISTED));
+      }
+    }
+  }
+
+  private List<String> said(List<Bilingual> wordings) {
+    return wordings.stream().map(this::said).toList();
+  }
+
+  private String said(Bilingual wording) {
+    return texts.language().equals(Locale.JAPANESE) ? wording.ja() : wording.en();
+  }
+
+  private void line(int depth, String line) {
+    text.repeat("  ", depth).append(TerminalText.line(line, LONGEST)).append('\n');
+  }
+}

@@ -1,0 +1,242 @@
+package dev.tasuki.worker.diagnosis;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.tasuki.configuration.installation.DiagnoseRequest;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** On snapshots that real kubelets gave, and on a fake API server with one empty namespace. */
+final class DiagnoseApplicationTest {
+  private static final Path RECORDED = Path.of("../diagnosis/src/test/resources/faults/recorded");
+
+  private record Result(int code, String out, String err) {}
+
+  private final Map<String, String> environment = new HashMap<>();
+  private final Set<String> methods = ConcurrentHashMap.newKeySet();
+  private volatile String denied = "/nothing";
+  private Path folder;
+  private HttpServer server;
+
+  @BeforeEach
+  void start(@TempDir Path temporary) throws IOException {
+    folder = temporary;
+    environment.put("HOME", folder.toString());
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/", this::answer);
+    server.start();
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+  }
+
+  @Test
+  void aStoredSnapshotGivesItsCauseInBothLanguagesAndAsJson() throws IOException {
+    Path file = stored("cordoned.broken");
+    Result english = read(file, false);
+    assertThat(english.code()).isEqualTo(1);
+    assertThat(english.out())
+        .containsSubsequence("Cause 1: ", "Proposed fix: ", "uncordon", "Checked: ", "Not checked");
+    assertThat(Json.mapper().readTree(read(file, true).out()).at("/causes/0/kind").asText())
+        .isEqualTo("node-cordoned");
+    environment.put("LANG", "ja_JP.UTF-8");
+    assertThat(read(file, false).out()).contains("原因 1: ", "修正案: ").doesNotContain("A fix");
+  }
+
+  @Test
+  void noCauseIsNoAllClear() throws IOException {
+    Result result = read(stored("cordoned.healthy"), false);
+    assertThat(result.code()).isZero();
+    assertThat(result.out()).contains("not an all-clear");
+  }
+
+  @Test
+  void aDamagedOrForeignFileIsRefused() throws IOException {
+    Path file = stored("cordoned.broken");
+    String whole = Files.readString(file);
+    for (Map.Entry<String, String> wrong :
+        Map.of(
+                whole.substring(0, whole.length() / 2),
+                "is damaged",
+                whole.replace("\"objects\"", "\"things\""),
+                "is damaged",
+                whole.replaceFirst("\"version\" : 1", "\"version\" : 2"),
+                "format version 2",
+                "{\"kind\": \"List\"}",
+                "is not a snapshot",
+                "kind: Config",
+                "is not a snapshot",
+                "",
+                "is not a snapshot")
+            .entrySet()) {
+      assertFails(read(Files.writeString(file, wrong.getKey()), false), 2, wrong.getValue());
+    }
+    assertFails(read(folder.resolve("absent"), false), 2, "no such file");
+  }
+
+  @Test
+  void aPluginLogsInAndTheSnapshotThatIsWrittenCanBeReadAgain() throws IOException {
+    plugin("echo 'a notice' >&2; echo '{\"status\": {\"token\": \"right\"}}'");
+    Path file = folder.resolve("shop.json");
+    assertThat(diagnose("shop", "", Optional.of(file)).out()).contains("context test");
+    assertThat(methods).containsExactly("GET");
+    assertThat(Files.getPosixFilePermissions(file))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertThat(read(file, false).code()).isZero();
+  }
+
+  @Test
+  void aFileThatIsNoSnapshotIsNotReplaced() throws IOException {
+    Path kubeconfig = kubeconfig("{token: right}");
+    assertFails(diagnose("shop", "", Optional.of(kubeconfig)), 2, "was not replaced");
+    assertThat(kubeconfig).content().contains("current-context");
+  }
+
+  @Test
+  void eachFailureToLogInSaysWhatIsWrong() throws IOException {
+    assertFails(diagnose("shop"), 3, "no kubeconfig");
+    plugin("exit 7");
+    assertFails(diagnose("shop"), 3, "exit code 7");
+    kubeconfig("{exec: {command: ./absent}}");
+    assertFails(diagnose("shop"), 3, "cannot be started");
+    Path file = kubeconfig("{token: expired}");
+    assertFails(diagnose("shop"), 3, "log in again");
+    Files.writeString(file, Files.readString(file).replace("context: test", "context: prod"));
+    assertFails(diagnose("shop"), 3, "no context \"prod\"");
+  }
+
+  @Test
+  void whatDoesNotExistIsNotReportedAsHealthy() throws IOException {
+    kubeconfig("{token: right}");
+    assertFails(diagnose("shoop"), 2, "namespace \"shoop\" does not exist");
+    assertFails(diagnose("shop", "Deployment/api", Optional.empty()), 2, "Deployment/api");
+  }
+
+  @Test
+  void whatCannotBeReadIsNamedAndIsNoSuccess() throws IOException {
+    kubeconfig("{token: right}");
+    denied = "/networkpolicies";
+    Result partly = diagnose("shop");
+    assertThat(partly.code()).isEqualTo(3);
+    assertThat(partly.out()).contains("some reads failed", "access denied: NetworkPolicy");
+    denied = "/pods";
+    assertFails(diagnose("shop"), 3, "may not list the pods");
+    server.stop(0);
+    assertFails(diagnose("shop"), 3, "cannot reach the API server");
+  }
+
+  private static void assertFails(Result result, int code, String message) {
+    assertThat(result.err()).contains(message);
+    assertThat(result.code()).isEqualTo(code);
+    assertThat(result.out()).isEmpty();
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    methods.add(exchange.getRequestMethod());
+    String path = exchange.getRequestURI().getPath();
+    int code = 200;
+    if (!"Bearer right".equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+      code = 401;
+    } else if (path.endsWith(denied)) {
+      code = 403;
+    } else if (path.equals("/api/v1/namespaces/shoop")) {
+      code = 404;
+    }
+    String body =
+        code != 200
+            ? "{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"code\": %d}".formatted(code)
+            : path.equals("/api/v1/namespaces/shop")
+                ? "{\"metadata\": {\"name\": \"shop\"}}"
+                : "{\"metadata\": {}, \"items\": []}";
+    try (exchange) {
+      exchange.sendResponseHeaders(code, body.length());
+      exchange.getResponseBody().write(body.getBytes(UTF_8));
+    }
+  }
+
+  private void plugin(String script) throws IOException {
+    Path file =
+        kubeconfig("{exec: {apiVersion: client.authentication.k8s.io/v1, command: ./login}}")
+            .resolveSibling("login");
+    Files.writeString(file, "#!/bin/sh\n" + script + "\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  private Path kubeconfig(String user) throws IOException {
+    return Files.writeString(
+        Files.createDirectories(folder.resolve(".kube")).resolve("config"),
+        """
+        apiVersion: v1
+        kind: Config
+        current-context: test
+        contexts: [{name: test, context: {cluster: fake, user: me}}]
+        clusters: [{name: fake, cluster: {server: "http://127.0.0.1:%d"}}]
+        users: [{name: me, user: %s}]
+        """
+            .formatted(server.getAddress().getPort(), user));
+  }
+
+  private Path stored(String recording) throws IOException {
+    Path file = folder.resolve(recording + ".json");
+    try (InputStream in =
+        new GZIPInputStream(Files.newInputStream(RECORDED.resolve(recording + ".json.gz")))) {
+      new SnapshotFile(file, Messages.of(SnapshotFile.class, Locale.ENGLISH))
+          .write(Json.mapper().readValue(in, Snapshot.class));
+    }
+    return file;
+  }
+
+  private Result read(Path file, boolean json) {
+    return run(Optional.empty(), "", Optional.of(file), json);
+  }
+
+  private Result diagnose(String namespace) {
+    return diagnose(namespace, "", Optional.empty());
+  }
+
+  private Result diagnose(String namespace, String of, Optional<Path> file) {
+    return run(Optional.of(namespace), of, file, false);
+  }
+
+  private Result run(Optional<String> namespace, String of, Optional<Path> file, boolean json) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    int code =
+        new DiagnoseApplication(environment, new PrintWriter(out), new PrintWriter(err))
+            .run(
+                new DiagnoseRequest(
+                    namespace,
+                    of,
+                    file.map(Path::toString),
+                    Optional.empty(),
+                    Optional.empty(),
+                    json));
+    return new Result(code, out.toString(), err.toString());
+  }
+}
