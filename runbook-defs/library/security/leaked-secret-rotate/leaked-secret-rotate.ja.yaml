@@ -24,6 +24,7 @@ consumers.gate: >-
   ${params.namespace} の ${params.restart.join(", ")} を順に再起動しますか？
   オペレーターがシークレットをクラスターへ同期している場合は、同期の完了後に承認してください。
 restart.title: ${name} を再起動
+restart.undo: 再起動は取り消せません。
 revoked.text: >-
   ${params.secret}${params.certificate} は更新されましたが、漏えいした値はまだ有効かもしれません。
   発行元でトークンや証明書を失効させてください。

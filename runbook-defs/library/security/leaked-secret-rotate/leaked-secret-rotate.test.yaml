@@ -19,7 +19,7 @@ cases:
       - { at: secret/rotate, by: hanako, approve: true }
       - { at: consumers, by: hanako, approve: true }
       - { at: revoked, by: jiro, answer: { proof: SEC-1 } }
-    expect: { outcome: done, ran: [secret/rotate, consumers.0/restart/deployment], message: SEC-1 }
+    expect: { outcome: done, ran: [secret/rotate, consumers.0/restart], message: SEC-1 }
   - name: the word of a responder does not replace a new version
     answers: { before: { versionIdsToStages: { v1: [AWSCURRENT] } }, after: { error: denied } }
     responders:

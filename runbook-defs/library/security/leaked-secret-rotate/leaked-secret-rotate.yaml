@@ -64,8 +64,9 @@ steps:
     steps:
       - id: restart
         title: Restart ${name}
-        run: workload-restart
-        with: { namespace: "${params.namespace}", workload: "Deployment/${name}" }
+        action: kubernetes.restart
+        with: { kind: Deployment, namespace: "${params.namespace}", name: "${name}", all: true, trial: 1m }
+        undo: { none: A restart cannot be undone. }
       - { id: healthy, run: workload-healthy,
           with: { namespace: "${params.namespace}", workload: "Deployment/${name}", steady: 5s } }
 
