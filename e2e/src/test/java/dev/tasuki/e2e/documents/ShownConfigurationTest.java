@@ -108,8 +108,8 @@ final class ShownConfigurationTest {
         .forEach(shown::remove);
 
     assertThat(shown)
-        .as("sections that values.schema.json refuses; the chart writes two itself")
-        .containsExactly("evidence", "runbooks");
+        .as("sections that values.schema.json refuses; the chart writes this one itself")
+        .containsExactly("runbooks");
   }
 
   /** A Japanese page has the same blocks as its English one. */

@@ -40,8 +40,8 @@ final class SlackSocket implements AutoCloseable {
   private final Function<JsonNode, String> answer;
   private final Executor threads;
   private final Duration beat;
-  private final Thread keeper = Thread.ofVirtual().name("slack socket").unstarted(this::keep);
-  private volatile Optional<String> down = Optional.of("it is connecting");
+  private final Thread keeper = Thread.ofVirtual().name("slack-socket").unstarted(this::keep);
+  private volatile Optional<String> down = Optional.of(Text.of("socket.connecting").english());
 
   SlackSocket(
       SlackCalls calls,
@@ -137,7 +137,7 @@ final class SlackSocket implements AutoCloseable {
       connection.close();
       throw e;
     }
-    down = Optional.of("it is connecting");
+    down = Optional.of(Text.of("socket.connecting").english());
     // Slack announces the end of a connection, and until then takes answers on it.
     CompletableFuture.delayedExecutor(beat.toMillis(), TimeUnit.MILLISECONDS)
         .execute(connection::close);
