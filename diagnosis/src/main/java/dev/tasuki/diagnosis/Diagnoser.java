@@ -87,6 +87,7 @@ public final class Diagnoser {
                 "NetworkPolicy",
                 "ResourceQuota",
                 "LimitRange",
+                "PodDisruptionBudget",
                 "HorizontalPodAutoscaler",
                 "Ingress",
                 "Role")
@@ -211,9 +212,26 @@ public final class Diagnoser {
               "diagnosis.changes",
               Text.join("; ", ShortList.ofTexts(changes.stream().map(this::change).toList(), 5))));
     }
+    changes.stream().flatMap(change -> inHelm(change).stream()).limit(1).forEach(parts::add);
     parts.add(checked(services));
     parts.add(unread());
     return joined(parts);
+  }
+
+  /** Says where the earlier value is, if only Helm has it. */
+  private Optional<Text> inHelm(Change change) {
+    return cluster
+        .find(change.namespace(), change.object())
+        .map(object -> object.json().path(ApiObject.MANAGED_BY))
+        .filter(by -> by.path("tool").asText().equals("helm"))
+        .filter(_ -> !change.field().isEmpty() && change.before().equals(change.after()))
+        .map(
+            by ->
+                Text.of(
+                    "diagnosis.helm-unread",
+                    change.object(),
+                    by.path("name").asText(),
+                    change.namespace()));
   }
 
   private Text change(Change change) {

@@ -1,11 +1,13 @@
 package dev.tasuki.diagnosis;
 
+import dev.tasuki.diagnosis.change.ArgoSyncs;
 import dev.tasuki.diagnosis.path.ClusterNames;
 import dev.tasuki.diagnosis.path.ErrorKind;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Refusal;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.workload.BudgetBlocksDrain;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Read;
@@ -49,6 +51,7 @@ public final class Reads {
           "Ingress",
           "HorizontalPodAutoscaler",
           "PersistentVolumeClaim",
+          "PodDisruptionBudget",
           "ResourceQuota",
           "LimitRange");
 
@@ -68,6 +71,8 @@ public final class Reads {
     needs.logs().limit(LOGS).forEach(needs.reads::add);
     needs.situation.examined().forEach(needs::around);
     needs.names();
+    needs.budgets();
+    needs.applications();
     return needs.reads.stream().filter(read -> !tried.contains(read.key())).toList();
   }
 
@@ -195,6 +200,25 @@ public final class Reads {
       reads.add(new Read.One("ConfigMap", ClusterNames.NAMESPACE, ClusterNames.COREDNS));
       reads.add(new Read.One("Deployment", ClusterNames.NAMESPACE, ClusterNames.COREDNS));
     }
+  }
+
+  /** Whether the pods that a budget holds are on cordoned nodes. */
+  private void budgets() {
+    situation.examined().stream()
+        .filter(one -> !BudgetBlocksDrain.blocking(situation.cluster(), one).isEmpty())
+        .flatMap(one -> one.ready().stream())
+        .map(Pod::node)
+        .distinct()
+        .limit(BY_NAME)
+        .forEach(node -> reads.add(new Read.One("Node", "", node)));
+  }
+
+  private void applications() {
+    situation.path().stream()
+        .flatMap(one -> ArgoSyncs.application(one.resource()).stream())
+        .distinct()
+        .limit(BY_NAME)
+        .forEach(reads::add);
   }
 
   private void all(String kind, String namespace) {

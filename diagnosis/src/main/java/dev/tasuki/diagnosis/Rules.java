@@ -17,6 +17,7 @@ import dev.tasuki.diagnosis.rule.container.InitHangs;
 import dev.tasuki.diagnosis.rule.container.OutOfMemory;
 import dev.tasuki.diagnosis.rule.container.PortInUse;
 import dev.tasuki.diagnosis.rule.container.ProbeFails;
+import dev.tasuki.diagnosis.rule.container.SharedMemoryFull;
 import dev.tasuki.diagnosis.rule.container.StartBlocked;
 import dev.tasuki.diagnosis.rule.network.CredentialsRejected;
 import dev.tasuki.diagnosis.rule.network.DnsDown;
@@ -46,6 +47,7 @@ import dev.tasuki.diagnosis.rule.node.Preempted;
 import dev.tasuki.diagnosis.rule.node.Unschedulable;
 import dev.tasuki.diagnosis.rule.node.VolumeElsewhere;
 import dev.tasuki.diagnosis.rule.workload.AutoscalerFails;
+import dev.tasuki.diagnosis.rule.workload.BudgetBlocksDrain;
 import dev.tasuki.diagnosis.rule.workload.FinalizerHolds;
 import dev.tasuki.diagnosis.rule.workload.JobFails;
 import dev.tasuki.diagnosis.rule.workload.RolloutPaused;
@@ -81,6 +83,7 @@ final class Rules {
           new CommandFails(),
           new ApiForbidden(),
           new PortInUse(),
+          new SharedMemoryFull(),
           new SidecarKeepsJobOpen(),
           new JobFails(),
           new FailsSinceEdit(),
@@ -114,6 +117,7 @@ final class Rules {
           new AutoscalerFails(),
           new IngressMisroutes(),
           new EntryMissing(),
+          new BudgetBlocksDrain(),
           new FinalizerHolds());
 
   private Rules() {}

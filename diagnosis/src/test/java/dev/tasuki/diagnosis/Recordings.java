@@ -1,6 +1,7 @@
 package dev.tasuki.diagnosis;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.snakeyaml.engine.v2.api.Load;
@@ -89,6 +91,36 @@ final class Recordings {
 
   /** As if reading this kind had been denied. */
   static Snapshot denying(Snapshot snapshot, String kind) {
+    return without(snapshot, kind, Unread.Why.DENIED);
+  }
+
+  /** With a changed copy of the first object whose kind and name begin so. */
+  static Snapshot editing(Snapshot snapshot, String id, Consumer<ObjectNode> edit) {
+    ObjectNode copy =
+        snapshot.objects().stream()
+            .filter(one -> one.id().startsWith(id))
+            .findFirst()
+            .orElseThrow()
+            .json()
+            .deepCopy();
+    edit.accept(copy);
+    return with(snapshot, copy.toString());
+  }
+
+  /** With one more object in its namespace. */
+  static Snapshot adding(Snapshot snapshot, String kind, String name, String fields) {
+    return with(
+        snapshot,
+        "{\"kind\":\"%s\",\"metadata\":{\"namespace\":\"%s\",\"name\":\"%s\"},%s}"
+            .formatted(kind, snapshot.asked().namespace(), name, fields));
+  }
+
+  static JsonNode json(String text) {
+    return Json.read(text, JsonNode.class);
+  }
+
+  /** As if this kind had not been read. */
+  static Snapshot without(Snapshot snapshot, String kind, Unread.Why why) {
     String key = snapshot.asked().namespace() + "/" + kind;
     return new Snapshot(
         snapshot.at(),
@@ -98,7 +130,7 @@ final class Recordings {
         snapshot.answered().stream()
             .filter(one -> !one.startsWith(key + "/") && !one.equals(key))
             .toList(),
-        List.of(new Unread(key, Unread.Why.DENIED, "")));
+        List.of(new Unread(key, why, "")));
   }
 
   /** Kind, object and fix of each cause. */

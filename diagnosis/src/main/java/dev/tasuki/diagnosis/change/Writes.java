@@ -20,6 +20,8 @@ public final class Writes {
   private static final Set<String> CONTROLLERS =
       Set.of("kube-controller-manager", "kubelet", "kube-scheduler");
 
+  static final String TASUKI = "tasuki";
+
   private Writes() {}
 
   /** The edits since it was created, the latest first. */
@@ -35,11 +37,21 @@ public final class Writes {
                 change(
                     object,
                     ApiFields.time(entry.path("time")),
-                    entry.path("manager").asText(),
+                    writer(entry),
                     String.join(", ", fields("", entry.path("fieldsV1"), 0))))
         .filter(change -> !change.field().isEmpty())
         .sorted(Comparator.comparing(Change::at).reversed())
         .toList();
+  }
+
+  /** Whoever wrote one of Tasuki's marks is Tasuki, whatever its client calls itself. */
+  private static String writer(JsonNode entry) {
+    return entry
+            .at("/fieldsV1/f:metadata/f:annotations")
+            .propertyStream()
+            .anyMatch(field -> field.getKey().matches("f:tasuki\\.dev/[-a-z]+-by"))
+        ? TASUKI
+        : entry.path("manager").asText();
   }
 
   /** The latest edit of a field whose path contains this. */

@@ -27,12 +27,19 @@ public enum ErrorKind {
   ANSWER(
       "bad gateway|service unavailable|gateway time-?out|internal server error|code = (unavailable|internal|unimplemented)|(status|code|error|http\\S{0,4})\\W{1,3}5\\d\\d\\b"),
   OTHER(
-      "\\b(error|fatal|panic|crit|critical|emerg|severe|traceback)\\b(?![\"']?[=:] ?(null|nil|<nil>|false|0\\b|\"\"))|\\w(exception|error):|^[ef]\\d{4} |address already in use");
+      "\\b(error|fatal|panic|crit|critical|emerg|severe|traceback)\\b(?![\"']?[=:] ?(null|nil|<nil>|false|0\\b|\"\"))|\\w(exception|error):|^[ef]\\d{4} |address already in use|no space left on device|too many open files|read-only file system");
 
   /** A line of these levels is no error, whatever words it has. */
   private static final Pattern CALM =
       Pattern.compile(
           "^.{0,40}?\\b(INFO|DEBUG|TRACE)\\b|(?i:(level|severity)\"?[=:] ?\"?(info|debug|trace))|\\[(info|debug|notice)]");
+
+  /** Telemetry that is lost, clients that go away, and a mesh's proxy that reconnects. */
+  private static final Pattern HARMLESS =
+      Pattern.compile(
+          "(export|upload|send|flush)(ing)? (\\d+ )?(traces|spans|metrics|telemetry)|(traces|metrics) export:|tls handshake error from|favicon\\.ico|client (prematurely )?closed (the )?connection|clientabortexception|grpc config stream .{0,40}closed|http/[0-9.]{1,3}\" [23]\\d\\d ");
+
+  private static final Pattern DEADLY = Pattern.compile("\\b(fatal|panic)\\b");
 
   private final String words;
 
@@ -44,6 +51,7 @@ public enum ErrorKind {
   public static Optional<ErrorKind> of(String line) {
     String lower = line.toLowerCase(Locale.ROOT);
     return CALM.matcher(line).find()
+            || (HARMLESS.matcher(lower).find() && !DEADLY.matcher(lower).find())
         ? Optional.empty()
         : Compiled.ALL.entrySet().stream()
             .filter(kind -> kind.getValue().matcher(lower).find())

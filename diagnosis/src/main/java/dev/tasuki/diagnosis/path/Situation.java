@@ -1,5 +1,6 @@
 package dev.tasuki.diagnosis.path;
 
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Container;
 import dev.tasuki.diagnosis.snapshot.Pod;
@@ -145,10 +146,16 @@ public final class Situation {
 
   /** Its pods that are not Ready or keep restarting, the worst first. */
   public List<Pod> failing(Workload workload) {
-    if (workload.resource().condition("Complete", "True").isPresent()) {
+    boolean asked = asksAbout(workload);
+    boolean over =
+        workload
+            .resource()
+            .condition("Failed", "True")
+            .filter(one -> !asked && !recent(ApiFields.time(one.path("lastTransitionTime"))))
+            .isPresent();
+    if (over || workload.resource().condition("Complete", "True").isPresent()) {
       return List.of();
     }
-    boolean asked = asksAbout(workload);
     boolean once = workload.isJob() || workload.resource().is("Pod");
     return workload.pods().stream()
         .filter(

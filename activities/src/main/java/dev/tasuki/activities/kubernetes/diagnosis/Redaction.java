@@ -59,6 +59,14 @@ final class Redaction {
     String applied = metadata.path("annotations").path(APPLIED).asText();
     if (kind.equals("Secret")) {
       object.retain("metadata");
+    } else if (kind.equals("Application")) {
+      // Its sources, also those in its history, may hold the values of a Helm chart.
+      object.retain("metadata", "status").withObjectProperty("status").retain("history");
+      for (JsonNode entry : ApiFields.list(object.at("/status/history"))) {
+        if (entry instanceof ObjectNode sync) {
+          sync.retain("deployedAt", "initiatedBy", "revision", "revisions");
+        }
+      }
     } else if (!applied.isEmpty()
         && !kind.equals("ReplicaSet")
         && !kind.equals("ControllerRevision")) {

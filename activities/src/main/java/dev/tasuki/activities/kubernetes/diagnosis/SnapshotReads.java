@@ -130,14 +130,22 @@ record SnapshotReads(KubernetesClient client, Redaction redaction) {
           case "Ingress", "NetworkPolicy" -> "networking.k8s.io";
           case "HorizontalPodAutoscaler" -> "autoscaling";
           case "Role", "RoleBinding" -> "rbac.authorization.k8s.io";
+          case "PodDisruptionBudget" -> "policy";
+          case "Application" -> "argoproj.io";
           case "StorageClass" -> "storage.k8s.io";
           case "ValidatingWebhookConfiguration", "MutatingWebhookConfiguration" ->
               "admissionregistration.k8s.io";
           default -> "";
         };
+    String version =
+        switch (group) {
+          case "autoscaling" -> "v2";
+          case "argoproj.io" -> "v1alpha1";
+          default -> "v1";
+        };
     return new ResourceDefinitionContext.Builder()
         .withGroup(group)
-        .withVersion(group.equals("autoscaling") ? "v2" : "v1")
+        .withVersion(version)
         .withKind(kind)
         .withPlural(
             kind.toLowerCase(Locale.ROOT).replaceFirst("y$", "ie").replaceFirst("ss$", "sse") + "s")

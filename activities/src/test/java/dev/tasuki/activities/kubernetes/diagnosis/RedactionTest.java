@@ -36,6 +36,15 @@ class RedactionTest {
   }
 
   @Test
+  void anApplicationKeepsItsSyncsAndLosesItsSources() {
+    String json =
+        """
+        {"metadata":{"name":"shop"},"spec":{"source":{"helm":{"values":"hunter1"}}},"status":{
+          "operationState":{"message":"hunter2"},"history":[{"revision":"1.4.0","source":{"helm":{"values":"hunter3"}}}]}}""";
+    assertThat(Json.write(of("Application", json))).contains("1.4.0").doesNotContain("hunter");
+  }
+
+  @Test
   void aSecretLosesTheCopyInItsAnnotations() {
     ApiObject secret =
         of(

@@ -68,6 +68,8 @@ public enum CauseKind {
   MEMORY_LIMIT,
   @JsonProperty("memory-injected")
   MEMORY_INJECTED,
+  @JsonProperty("shared-memory")
+  SHARED_MEMORY,
   @JsonProperty("api-forbidden")
   API_FORBIDDEN,
   @JsonProperty("port-conflict")
@@ -128,6 +130,8 @@ public enum CauseKind {
   AUTOSCALER,
   @JsonProperty("autoscaler-at-maximum")
   AUTOSCALER_AT_MAXIMUM,
+  @JsonProperty("disruption-budget")
+  DISRUPTION_BUDGET,
   @JsonProperty("finalizer")
   FINALIZER,
   @JsonProperty("dependency")

@@ -40,6 +40,7 @@ public final class Diagnose {
           .rbac("discovery.k8s.io", "endpointslices", "list")
           .rbac("networking.k8s.io", "ingresses", "list")
           .rbac("networking.k8s.io", "networkpolicies", "list")
+          .rbac("policy", "poddisruptionbudgets", "list")
           .rbac("rbac.authorization.k8s.io", "rolebindings", "list")
           .rbac("rbac.authorization.k8s.io", "roles", "list")
           .rbac("storage.k8s.io", "storageclasses", "list")

@@ -1,7 +1,9 @@
 package dev.tasuki.diagnosis.rule.network;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.change.Difference;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
+import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorKind;
 import dev.tasuki.diagnosis.path.ErrorLine;
@@ -11,11 +13,11 @@ import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Judges the errors of a workload that no other rule explains. A change is blamed only if errors
@@ -26,8 +28,7 @@ public final class ErrorsRemain {
   private static final String WIRING =
       "\\.(env|command|args|volumeMounts)|^(volumes|dns|hostAliases|serviceAccount)";
 
-  /** Fewer may be the ordinary errors of any program. */
-  private static final int TELLING = 3;
+  private static final String BUT_METADATA = "^(?!labels|annotations)";
 
   private ErrorsRemain() {}
 
@@ -44,9 +45,8 @@ public final class ErrorsRemain {
       List<Call> outgoing,
       List<ErrorLine> own,
       List<Call> incoming) {
-    List<ErrorLine> errors =
-        Stream.concat(own.stream(), outgoing.stream().flatMap(call -> call.errors().stream()))
-            .toList();
+    ErrorEvidence evidence = new ErrorEvidence(situation, outgoing, own, incoming);
+    List<ErrorLine> errors = evidence.errors();
     if (errors.isEmpty() && incoming.isEmpty()) {
       return Optional.empty();
     }
@@ -54,12 +54,9 @@ public final class ErrorsRemain {
         errors.isEmpty()
             ? Phrases.logs(incoming.getFirst())
             : Phrases.logs(workload, errors.getLast());
-    boolean pointedAt =
-        incoming.stream()
-                .anyMatch(
-                    call -> call.failsWith(ErrorKind.ANSWER) || call.errors().size() >= TELLING)
-            || own.size() >= TELLING;
-    return changed(situation, workload, errors, pointedAt && outgoing.isEmpty())
+    boolean several = own.size() >= ErrorEvidence.TELLING;
+    boolean pointedAt = several || evidence.callersFailSince(Instant.EPOCH);
+    return changed(situation, workload, evidence)
         .map(suspect -> suspect.because(shown))
         .or(
             () ->
@@ -69,9 +66,13 @@ public final class ErrorsRemain {
                             error.kind() == ErrorKind.CREDENTIALS
                                 && incoming.isEmpty()
                                 && situation.depth(workload) == 0
-                                && own.size() >= TELLING
+                                && several
                                 && !PodSetting.sources(workload).isEmpty()
-                                && ConfigEdit.of(situation, workload).findAny().isPresent())
+                                && ConfigEdit.of(situation, workload)
+                                    .anyMatch(
+                                        edit ->
+                                            edit.source().is("Secret")
+                                                && situation.recent(edit.at())))
                     .findFirst()
                     .map(_ -> CredentialsRejected.suspect(situation, workload, List.of(), shown)))
         .or(
@@ -93,20 +94,58 @@ public final class ErrorsRemain {
                                     Text.of("diagnosis.errors", workload))
                                 .in(workload)
                                 .because(shown)
+                                .because(unproved(situation, workload))
                                 .advise(Text.of("diagnosis.errors-advice"))));
   }
 
-  /** The later of its release and an edit of its configuration, if the errors came after it. */
+  /** Names a recent change that nothing ties to the errors; empty if there is none. */
+  private static Text unproved(Situation situation, Workload workload) {
+    return WorkloadRelease.of(situation.cluster(), workload)
+        .filter(one -> situation.recent(one.at()) && !one.touching(BUT_METADATA).isEmpty())
+        .map(
+            one ->
+                Text.of(
+                    "diagnosis.release-changed",
+                    one.revision(),
+                    workload,
+                    situation.age(one.at()),
+                    Text.join(
+                        "; ",
+                        ShortList.ofTexts(
+                            one.touching(BUT_METADATA).stream().map(Difference::text).toList(),
+                            4))))
+        .or(
+            () ->
+                ConfigEdit.of(situation, workload)
+                    .filter(one -> situation.recent(one.at()))
+                    .findFirst()
+                    .map(one -> Phrases.changed(situation, one.change())))
+        .map(change -> Text.join(" ", change, Text.of("diagnosis.change-unproved")))
+        .orElse(Text.EMPTY);
+  }
+
+  /** The fields of a release that the evidence points at; absent if it points at none. */
+  private static Optional<String> suspected(WorkloadRelease release, ErrorEvidence evidence) {
+    boolean itself = evidence.callersFailSince(release.at()) || evidence.onlyIn(release);
+    return Optional.of(itself ? BUT_METADATA : WIRING)
+        .filter(fields -> !release.touching(fields).isEmpty())
+        .filter(
+            _ ->
+                itself
+                    || evidence.cannotReachSince(release.at())
+                    || evidence.names(release.differences()));
+  }
+
+  /** The later of its release and an edit of its configuration, if the evidence points at it. */
   private static Optional<Suspect> changed(
-      Situation situation, Workload workload, List<ErrorLine> errors, boolean itself) {
-    String fields = itself ? "^(?!labels|annotations)" : WIRING;
+      Situation situation, Workload workload, ErrorEvidence evidence) {
+    List<ErrorLine> errors = evidence.errors();
     Optional<WorkloadRelease> release =
         WorkloadRelease.of(situation.cluster(), workload)
             .filter(
                 one ->
                     situation.recent(one.at())
-                        && !one.touching(fields).isEmpty()
-                        && (itself || !errors.isEmpty())
+                        && suspected(one, evidence).isPresent()
                         && errors.stream().allMatch(error -> one.pods().contains(error.pod())));
     Instant released = release.map(WorkloadRelease::at).orElse(Instant.EPOCH);
     Optional<ConfigEdit> edit =
@@ -115,7 +154,9 @@ public final class ErrorsRemain {
                 one ->
                     situation.recent(one.at())
                         && one.at().isAfter(released)
-                        && (itself || !errors.isEmpty())
+                        && (evidence.callersFailSince(one.at())
+                            || evidence.cannotReachSince(one.at())
+                            || evidence.names(Writes.drift(one.source())))
                         && errors.stream().noneMatch(error -> error.at().isBefore(one.at())))
             .findFirst();
     if (edit.isPresent() && edit.get().stale().size() < workload.live().size()) {
@@ -133,7 +174,8 @@ public final class ErrorsRemain {
                                 workload.resource(),
                                 Text.of("diagnosis.errors-since-release", workload))
                             .in(workload)
-                            .blame(situation, workload, one, fields)));
+                            .blame(
+                                situation, workload, one, suspected(one, evidence).orElseThrow())));
   }
 
   private static Suspect dependency(Workload caller, Call call) {

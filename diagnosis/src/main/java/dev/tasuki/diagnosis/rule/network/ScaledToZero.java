@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis.rule.network;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.path.Call;
+import dev.tasuki.diagnosis.path.Services;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.ProposedFix;
@@ -26,6 +27,9 @@ public final class ScaledToZero implements ServiceRule {
       return Optional.empty();
     }
     Workload workload = backends.getFirst();
+    if (!call.fails() && idle(situation, workload, service)) {
+      return Optional.empty();
+    }
     Optional<Long> before = scaledDown(situation, workload);
     return Optional.of(
         new Suspect(
@@ -35,6 +39,39 @@ public final class ScaledToZero implements ServiceRule {
             .in(workload)
             .because(Phrases.scaled(situation, workload))
             .fix(ProposedFix.scale(workload, before.orElse(1L), before.isPresent())));
+  }
+
+  /** It was not asked about, and an autoscaler wakes it or it has no part in any request. */
+  private static boolean idle(Situation situation, Workload workload, ApiObject service) {
+    if (!situation.cluster().snapshot().asked().of().isEmpty() && situation.depth(workload) == 0) {
+      return false;
+    }
+    boolean woken =
+        situation
+            .cluster()
+            .all("HorizontalPodAutoscaler", workload.namespace())
+            .anyMatch(
+                scaler ->
+                    scaler.owner().startsWith("ScaledObject/")
+                        && scaler
+                            .text("/spec/scaleTargetRef/name")
+                            .equals(workload.resource().name()));
+    boolean used =
+        !service.text("/spec/type").equals("ClusterIP")
+            || situation
+                .cluster()
+                .all("Ingress", service.namespace())
+                .flatMap(ingress -> Services.ofIngress(ingress).stream())
+                .anyMatch(backend -> backend.path("name").asText().equals(service.name()))
+            || situation.calls(workload).stream().anyMatch(call -> call.service().isPresent())
+            || situation.calls().stream()
+                .anyMatch(
+                    call ->
+                        call.caller().isPresent() && call.service().equals(Optional.of(service)));
+    // A caller's errors may name no address.
+    return !used
+        || (woken
+            && situation.path().stream().allMatch(one -> situation.otherErrors(one).isEmpty()));
   }
 
   /** How many replicas it had, if an event says that it was scaled to none. */

@@ -55,6 +55,8 @@ public final class WrongPort implements CallRule {
     }
     return call.service()
         .filter(service -> !service.list("/spec/ports").isEmpty())
+        // It is only a name in DNS, whatever ports it lists.
+        .filter(service -> !service.text("/spec/type").equals("ExternalName"))
         .flatMap(service -> check(situation, caller, call, service));
   }
 
@@ -68,7 +70,8 @@ public final class WrongPort implements CallRule {
     boolean direct =
         service.text("/spec/clusterIP").equals("None")
             && situation.backends(call).stream()
-                .anyMatch(one -> Services.ports(one).contains(port));
+                .anyMatch(
+                    one -> Services.ports(one).isEmpty() || Services.ports(one).contains(port));
     if (!call.ports().isEmpty() || direct) {
       return Optional.empty();
     }

@@ -52,6 +52,10 @@ public final class AutoscalerFails implements ClusterRule {
             .condition("ScalingLimited", "True")
             .filter(one -> one.path("reason").asText().equals("TooManyReplicas"))
             .isPresent();
+    boolean resting =
+        scaler.condition("ScalingActive", "True").isPresent()
+            && !full
+            && scaler.number("/status/desiredReplicas") <= scaler.at("/spec/minReplicas").asLong(1);
     List<JsonNode> metrics = scaler.list("/spec/metrics");
     for (int i = 0; i < metrics.size(); i++) {
       String resource = metrics.get(i).at("/resource/name").asText();
@@ -79,6 +83,7 @@ public final class AutoscalerFails implements ClusterRule {
       }
       if (percent > 0
           && percent <= LOW_PERCENT
+          && !resting
           && (full
               || situation.recent(
                   Writes.edit(scaler, "spec.metrics").map(Change::at).orElse(scaler.created())))) {
