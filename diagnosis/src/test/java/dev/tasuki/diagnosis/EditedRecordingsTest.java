@@ -46,12 +46,12 @@ class EditedRecordingsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "/dev/shm/scratch,shared-memory Deployment/db manual",
-    "/tmp/scratch,crash Deployment/db restart"
+    "/dev/shm/scratch,shared-memory Pod/single manual",
+    "/tmp/scratch,crash Pod/single manual"
   })
-  void aFullSharedMemoryGetsNoRestart(String file, String cause) {
+  void aFullSharedMemoryIsToldFromAFullDisk(String file, String cause) {
     String line = "dd: error writing '" + file + "': No space left on device";
-    assertThat(causes(logging(Recordings.of("crash-without-release.broken"), "db", line)))
+    assertThat(causes(logging(Recordings.of("crash-without-release.broken"), "single", line)))
         .containsExactly(cause);
   }
 
