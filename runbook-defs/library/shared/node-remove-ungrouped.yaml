@@ -7,6 +7,9 @@ parameters:
   node: { type: name, description: Its name }
   uid: { type: string, description: Its UID }
   provisioner: { type: string, description: As node-survey names it }
+  pool: { type: string, default: "", description: "Its Karpenter NodePool, if it has one" }
+  pods: { type: int, optional: true, description: How many pods a drain would evict }
+  steady: { type: duration, default: 5m, min: 5s, max: 30m, description: How long a new node must stay Ready }
 steps:
   - when: params.provisioner in ["karpenter", "auto-mode"]
     steps:
@@ -22,7 +25,9 @@ steps:
         message: No single NodeClaim names ${params.node}. Check Karpenter's log.
       - id: release
         title: Delete the NodeClaim
-        gate: Delete NodeClaim ${steps.claim.own[0].name}? Karpenter then drains ${params.node} and terminates its instance.
+        gate: >-
+          Delete NodeClaim ${steps.claim.own[0].name}? Karpenter then drains ${params.node} and terminates its instance.
+          Serving pods at stake: ${params.pods.hasValue() ? "up to " + string(params.pods.orValue(0)) : "all on the node"}.
         guards: [nodes-mostly-ready]
         action: kubernetes.delete
         with:
@@ -46,14 +51,22 @@ steps:
       text: Tasuki cannot replace the machine of ${params.node}. It is drained and stays cordoned.
       who: ["@owner"]
       checklist: [The machine is switched off or replaced., Its old Node object is deleted.]
-  - id: gone
-    title: The old node is gone
+  - id: gone                              # not every new node: a busy pool always has one that is starting
+    title: The old node is gone, and a new one stays Ready if any has come
     action: kubernetes.list
-    with: { kind: Node, fields: "metadata.name=${params.node}" }
-    until: result.items.all(n, n.uid != params.uid)
-    status: '${result.items.exists(n, n.uid == params.uid) ? "the old node is still in the cluster" : "the old node is gone"}'
+    with: { kind: Node, limit: 5000, labelKeys: [karpenter.sh/nodepool] }
+    keep:
+      old: result.items.exists(n, n.uid == params.uid)
+      fresh: >-
+        result.items.filter(n, n.uid != params.uid && n.created >= run.started
+        && n.labels[?"karpenter.sh/nodepool"].orValue("") == params.pool).map(n, n.ready)
+    until: "!result.old && (size(result.fresh) == 0 || true in result.fresh)"
+    status: >-
+      ${result.old ? "the old node is still in the cluster" : "the old node is gone"};
+      new nodes that are Ready: ${size(result.fresh.filter(r, r))} of ${size(result.fresh)}
     every: 10s
-    within: 30m
+    stable: ${params.steady}
+    within: ${params.steady + duration("30m")}
   - id: placed                            # no new node comes if the others have room
     title: No new pod waits for a node
     action: kubernetes.list

@@ -20,6 +20,7 @@ stop.undo: 新しい Job が代わりになります。
 stopped.message: ${params.job} の Pod が残っています。なくなってから再試行してください。
 start.title: 新しい Job を起動
 start.undo: 途中で止めるほうが害が大きい場合があるため、Job は続行します。止める必要があれば削除してください。
+succeeded.status: '${steps.it.rerun} は${"Complete" in result.conditions ? "成功しました" : "Failed" in result.conditions ? "失敗しました" : "Suspended" in result.conditions ? "一時停止中です" : "まだ終了していません"}'
 succeeded.title: 新しい Job の成功を確認
 resume.title: CronJob を再開
 failedAgain.message: ${steps.it.rerun} も失敗しました。ログを読んで原因を解消してください。

@@ -101,6 +101,9 @@ act:
         with: { apiVersion: batch/v1, kind: Job, namespace: "${params.namespace}", name: "${steps.it.rerun}" }
         keep: { conditions: 'result.?status.?conditions.orValue([]).filter(c, c.status == "True").map(c, string(c.type))' }
         until: '"Complete" in result.conditions || "Failed" in result.conditions'
+        status: >-
+          ${steps.it.rerun} ${"Complete" in result.conditions ? "has succeeded" : "Failed" in result.conditions ? "has failed"
+          : "Suspended" in result.conditions ? "is suspended" : "has not ended yet"}
         every: '${params.within < duration("10m") ? duration("5s") : duration("1m")}'
         within: ${params.within}
     finally:

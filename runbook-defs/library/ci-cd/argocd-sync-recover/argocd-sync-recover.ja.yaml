@@ -21,7 +21,7 @@ before.evidence: 変更前の Application
 repo.title: repo server を再起動
 repo.gate: argocd-repo-server を再起動しますか？
 repo.undo: 再起動は取り消せません。
-mend.gate: '${params.application} を ${vars.wanted} に同期しますか？削除されるもの: ${listed(vars.app.surplus.filter(s, params.prune), "なし")}。上書きされるもの: ${listed(vars.app.differing.filter(d, !(d in vars.app.surplus)), "なし")}。'
+mend.gate: '${params.application} を ${vars.wanted} に同期しますか？削除されるもの: ${listed(vars.app.surplus.filter(s, params.prune), "なし")}。上書きされるもの: ${listed(vars.app.differing.filter(d, !(d in vars.app.surplus)), "なし")}。この中のワークロードは稼働中の Pod すべてが影響を受け、新しい Pod の事前確認はありません。'
 stop.title: 止まっている同期を中断
 stop.undo: 次の同期が代わりになります。
 sync.title: Application を同期

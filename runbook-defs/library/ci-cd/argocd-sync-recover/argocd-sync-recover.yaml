@@ -95,6 +95,7 @@ act:
     gate: >-
       Sync ${params.application} to ${vars.wanted}? It deletes: ${listed(vars.app.surplus.filter(s, params.prune), "nothing")}.
       It overwrites: ${listed(vars.app.differing.filter(d, !(d in vars.app.surplus)), "nothing")}.
+      All serving pods of a workload among these are at stake, and no fresh pod is tried first.
     steps:
       - when: vars.hangs
         steps:

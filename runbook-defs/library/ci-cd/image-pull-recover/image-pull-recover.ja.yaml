@@ -10,11 +10,13 @@ symptoms.6: イメージをダウンロードできず Pod が起動しない
 parameters.namespace: Namespace
 parameters.workload: Pod/NAME（その Pod のワークロード）、または Deployment/api など
 parameters.image: 代わりに使うイメージ（ダイジェスト指定）
+parameters.downtime: ロールアウト中の Pod 不足を許容する
 parameters.steady: Pod が正常を保つべき時間
 before.evidence: 変更前の Deployment
 same.message: ${vars.name} のイメージは Pod ${vars.fault.pod} のものと異なります。ロールアウトを待ってください。
 pin.title: イメージを設定
-pin.gate: ${vars.name} の ${steps.pods.wanted} を ${vars.image} に置き換えますか？すべての Pod が入れ替わります。
+pin.gate: >-
+  ${vars.name} の ${steps.pods.wanted} を ${vars.image} に置き換えますか？すべての Pod が入れ替わります。影響を受ける稼働中の Pod: ${steps.app.available} 個。新しい Pod の事前確認はなく、更新戦略で維持されるのは ${steps.app.kept} 個です。
 unpin.title: 実行前のリビジョンに戻す
 why.title: 原因を診断
 well.message: ${steps.why.finding.ja}

@@ -25,6 +25,15 @@ cases:
   - name: the Deployment is pinned
     responders: [{ at: pin, by: hanako, approve: true }]
     expect: { outcome: done, ran: [pin] }
+  - name: the last serving pod is not stopped without downtime
+    answers: { workload-may-roll/current: { rolls: true, available: 1, kept: 0, needed: 1, release: { revision: 4 } } }
+    responders: [{ at: pin, by: hanako, approve: true }, { at: pin, by: taro, choose: abort, reason: it must serve }]
+    expect: { outcome: aborted, ran: [] }
+  - name: with downtime the last serving pod is replaced
+    params: { downtime: true }
+    answers: { workload-may-roll/current: { rolls: true, available: 1, kept: 0, needed: 1, release: { revision: 4 } } }
+    responders: [{ at: pin, by: hanako, approve: true }]
+    expect: { outcome: done, ran: [pin] }
   - name: an undo goes back to the revision before
     answers: { ready: { error: denied } }
     responders: [{ at: pin, by: hanako, approve: true }, { at: healthy/ready, by: taro, choose: undo, reason: no help }]

@@ -26,6 +26,7 @@ parameters:
     pattern: (Pod|Deployment|StatefulSet|DaemonSet)/[-a-z0-9.]+
     description: A workload such as Deployment/api, or Pod/NAME for the workload of that pod
   image: { type: string, optional: true, pattern: "[^ @]+@sha256:[0-9a-f]{64}", description: An image to use instead; by digest }
+  downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
   steady: { type: duration, default: 2m, min: 5s, max: 1h, description: How long the pods must stay healthy }
 triggers:
   - source: alertmanager
@@ -103,9 +104,12 @@ act:
     steps:
       - id: pin
         title: Set the image
-        gate: Replace ${steps.pods.wanted} by ${vars.image} in ${vars.name}? All its pods are replaced.
+        gate: >-
+          Replace ${steps.pods.wanted} by ${vars.image} in ${vars.name}? All its pods are replaced. Serving pods at stake:
+          ${steps.app.available}. No fresh pod is tried first; its rollout strategy alone keeps ${steps.app.kept} available.
         guards:
-          - workload-may-roll: { namespace: "${params.namespace}", workload: "${vars.name}", revision: "${vars.release.revision}" }
+          - workload-may-roll: { namespace: "${params.namespace}", workload: "${vars.name}", revision: "${vars.release.revision}",
+                                 downtime: "${params.downtime}" }
         action: kubernetes.apply
         with:
           kind: Deployment

@@ -5,10 +5,12 @@ parameters.namespace: Application の Namespace
 parameters.application: Application の名前
 parameters.from: 現在の履歴 ID
 parameters.to: 戻し先の履歴 ID
+parameters.serving: 確認対象のワークロードで稼働中の Pod の数
 both.gate: >-
   Application ${params.application} 全体を ${params.from} から ${params.to} に切り戻しますか？
   自動同期は停止したままになります。スキーマのバージョンとイメージの確認対象は、1 つのワークロードの直前のリビジョンだけです。Application
   内のほかのワークロードや、それより古いリリースは未確認です。
+  影響を受ける稼働中の Pod: ${params.serving.hasValue() ? string(params.serving.orValue(0)) + " 個（確認したワークロード）と、" : ""}変更されるすべてのワークロードの Pod。新しい Pod の事前確認はなく、保護は各ワークロードの更新戦略だけです。
 pause.title: Argo CD の自動同期を停止
 back.title: 以前のリリースをデプロイ
 both.title: Application を切り戻し

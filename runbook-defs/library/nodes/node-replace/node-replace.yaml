@@ -16,7 +16,7 @@ premise:                                  # checked again after approval; if fal
 parameters:
   node: { type: name, description: The node that the alert names }
   patience: { type: duration, default: 5m, min: 5s, max: 30m, description: How long it may take to recover by itself }
-  steady: { type: duration, default: 5m, min: 5s, max: 30m, description: How long the new node of an Auto Scaling group must have been Ready at the end }
+  steady: { type: duration, default: 5m, min: 5s, max: 30m, description: How long the new node must have been Ready at the end }
 triggers:
   - source: alertmanager
     when: alert.labels.alertname in ["KubeNodeNotReady", "KubeNodeUnreachable"]
@@ -113,7 +113,9 @@ act:
     title: Replace a Karpenter, Auto Mode, Fargate or hybrid node
     when: '!steps.survey.provisioner.endsWith("-group")'
     run: node-remove-ungrouped            # asks before it changes anything, and waits until the node is gone
-    with: { node: "${params.node}", uid: "${steps.survey.uid}", provisioner: "${steps.survey.provisioner}" }
+    with: { node: "${params.node}", uid: "${steps.survey.uid}", provisioner: "${steps.survey.provisioner}",
+            pool: '${steps.survey.pool.filter(label, label.key == "karpenter.sh/nodepool")[0].value}',
+            pods: "${steps.survey.pods}", steady: "${params.steady}" }
 
 verify:
   - id: settled

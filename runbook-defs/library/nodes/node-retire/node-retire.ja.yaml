@@ -9,7 +9,7 @@ symptoms.5: スポットインスタンスの中断
 parameters.node: ノードの名前またはインスタンス ID
 parameters.surge: 可能なら、ドレインの前に新しいノードを起動する
 parameters.logBucket: EKS ノードモニタリングエージェントがログを保存するバケット。空なら保存しない
-parameters.steady: Auto Scaling グループの新しいノードが Ready を保つべき時間
+parameters.steady: 新しいノードが Ready を保つべき時間
 found.title: ${params.node} を検索
 stranger.message: ${params.node} は ${target.name} のノードではありません。
 survey.title: ノードを調査

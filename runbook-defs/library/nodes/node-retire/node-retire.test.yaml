@@ -70,6 +70,20 @@ cases:
       claim: { items: [{ metadata: { name: a, uid: c1 }, status: { nodeName: n1 } }] }
     responders: [{ at: other/release, by: hanako, approve: true }, { at: other/release, by: taro, approve: true }]
     expect: { outcome: done, ran: [other/release] }
+  - name: a new node of Karpenter that fails within the steady time is noticed
+    params: { steady: 1m }
+    answers:
+      object: { uid: u1, instanceId: i-1, labels: { karpenter.sh/nodepool: general } }
+      claim: { items: [{ metadata: { name: a, uid: c1 }, status: { nodeName: n1 } }] }
+      gone:
+        - items: [{ uid: u2, created: now, ready: true, labels: { karpenter.sh/nodepool: general } }]
+        - items: [{ uid: u2, created: now, ready: false, labels: { karpenter.sh/nodepool: general } }]
+        - { error: denied }
+    responders:
+      - { at: other/release, by: hanako, approve: true }
+      - { at: other/release, by: taro, approve: true }
+      - { at: other/gone, by: taro, choose: abort, reason: the new node fails }
+    expect: { outcome: aborted }
   - name: a hybrid node is uncordoned if the run is aborted
     answers: { object: {}, gone: { error: denied } }
     responders:

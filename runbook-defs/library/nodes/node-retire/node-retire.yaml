@@ -13,7 +13,7 @@ parameters:
   node: { type: name, description: Name or instance id of the node }
   surge: { type: bool, default: true, description: "Start the new node before the drain, where that is possible" }
   logBucket: { type: string, default: "", max: 63, description: The bucket for logs from the EKS node monitoring agent; empty saves no logs }
-  steady: { type: duration, default: 5m, min: 5s, max: 30m, description: How long the new node of an Auto Scaling group must have been Ready }
+  steady: { type: duration, default: 5m, min: 5s, max: 30m, description: How long the new node must have been Ready }
 triggers:
   - source: alertmanager
     when: alert.labels.alertname in ["KubeNodeReadinessFlapping", "KubeletPlegDurationHigh"]
@@ -141,4 +141,6 @@ act:
     when: '!steps.survey.provisioner.endsWith("-group")'
     lock: [nodes, "node/${vars.node}"]
     run: node-remove-ungrouped
-    with: { node: "${vars.node}", uid: "${steps.survey.uid}", provisioner: "${steps.survey.provisioner}" }
+    with: { node: "${vars.node}", uid: "${steps.survey.uid}", provisioner: "${steps.survey.provisioner}",
+            pool: '${steps.survey.pool.filter(label, label.key == "karpenter.sh/nodepool")[0].value}',
+            pods: "${steps.survey.pods}", steady: "${params.steady}" }

@@ -4,6 +4,7 @@ summary: >-
   S3 バケットと EBS・RDS・Aurora のスナップショット用です。
   現在の公開設定を保全し、2 名の承認後にパブリックアクセスを遮断します。
   取り消しても再公開はしません。
+  第三者のアクセスが拒否されることは担当者がテストします。
   その後、含まれていたデータを確認し、必要になりうる報告と期限を示して、報告の完了を待ちます。
   要否は法務が判断し、報告は担当者が行います。
   特定アカウントへの共有・パブリックなデータベース・閲覧者の調査は手動で対応します。
@@ -35,4 +36,5 @@ reported.text: >-
 reported.fields.proof: 確認できるチケットか URL
 reported.checklist.0: 各報告を提出したか、理由を付けて不要と判断した
 reported.checklist.1: 本人と契約先への通知方法を決めた
-finish-2.message: '${params.name} は、AWS の設定上は非公開です。匿名のリクエスト、ほかのアカウントや CloudFront 経由のアクセス、コピーの有無は未確認です。 ${steps.contents.by} の判断は「${steps.contents.basis}」です。 ${steps.contents.japan ? "確報の期限は " + lastDay(vars.known, 30, "Asia/Tokyo") + "（日本時間。不正目的の場合は " + lastDay(vars.known, 60, "Asia/Tokyo") + "）で、この実行からは通知しません" : ""}'
+finish-2.message: '${params.name} は非公開です（${steps.access.open ? "第三者としてのテストで拒否を確認" : "AWS の設定上。この実行では何も封じ込めていません"}）。特定のアカウントからのアクセスと、コピーの有無は未確認です。 ${steps.contents.by} の判断は「${steps.contents.basis}」です。 ${steps.contents.japan ? "確報の期限は " + vars.usual + "（日本時間。不正目的の場合は " + vars.attacked + "）で、この実行からは通知しません" : ""}'
+leaks.message: '${params.name} のパブリックアクセスは無効にしましたが、封じ込めは未完了です: ${steps.outside.answered.orValue(false) ? "テストで第三者が取得できました" : "誰もテストしていません"}。CloudFront・アクセスポイント・ほかのアカウント経由のアクセスを遮断し、第三者としてテストしてください。 ${steps.contents.japan ? "確報の期限は " + vars.usual + "（日本時間。不正目的の場合は " + vars.attacked + "）で、この実行からは通知しません" : ""}'

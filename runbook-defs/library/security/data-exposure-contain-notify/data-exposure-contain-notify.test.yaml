@@ -21,6 +21,7 @@ cases:
     responders:
       - { at: close, by: hanako, approve: true }
       - { at: close, by: taro, approve: true }
+      - { at: outside/tested, by: jiro, answer: { refused: true } }
       - { at: contents, by: jiro, answer: { japan: true, europe: true, cards: true, basis: 900 rows. } }
       - { at: reported, by: jiro, answer: { proof: LEGAL-1 } }
     expect: { outcome: done, ran: [close/bucket], message: due by 2026-02-03 (Japan time) }
@@ -29,14 +30,31 @@ cases:
     responders:
       - { at: close, by: hanako, approve: true }
       - { at: close, by: taro, approve: true }
+      - { at: outside/tested, by: jiro, answer: { refused: true } }
       - { at: contents, by: jiro, answer: { japan: true, europe: false, cards: false, basis: 900 rows. } }
       - { at: reported, by: jiro, answer: { proof: LEGAL-1 } }
     expect: { outcome: done, message: "due by 2026-01-20 (Japan time), or by 2026-02-19 after" }
+  - name: what an outsider still gets is not contained, and is reported all the same
+    responders:
+      - { at: close, by: hanako, approve: true }
+      - { at: close, by: taro, approve: true }
+      - { at: outside/tested, by: jiro, answer: { refused: false } }
+      - { at: contents, by: jiro, answer: { japan: true, europe: false, cards: false, basis: 900 rows. } }
+      - { at: reported, by: jiro, answer: { proof: LEGAL-1 } }
+    expect: { outcome: handed-over, message: "NOT contained: an outsider still got it" }
+  - name: what nobody tests is not contained
+    responders:
+      - { at: close, by: hanako, approve: true }
+      - { at: close, by: taro, approve: true }
+      - { at: outside/tested, silent: true }
+      - { at: contents, by: jiro, answer: { japan: false, europe: false, cards: false, basis: Test data. } }
+    expect: { outcome: handed-over, message: "NOT contained: nobody has tested it" }
   - name: an abort does not open a snapshot again
     params: { kind: ebs-snapshot }
     responders:
       - { at: close, by: hanako, approve: true }
       - { at: close, by: taro, approve: true }
+      - { at: outside/tested, by: jiro, answer: { refused: true } }
       - { at: contents, by: taro, choose: abort, reason: later }
     expect: { outcome: aborted, ran: [close/volume], undone: [] }
   - name: a snapshot of RDS without such data needs no report
@@ -44,6 +62,7 @@ cases:
     responders:
       - { at: close, by: hanako, approve: true }
       - { at: close, by: taro, approve: true }
+      - { at: outside/tested, by: jiro, answer: { refused: true } }
       - { at: contents, by: jiro, answer: { japan: false, europe: false, cards: false, basis: Test data. } }
     expect: { outcome: done, ran: [close/database] }
   - name: a snapshot of a cluster is closed
@@ -51,6 +70,7 @@ cases:
     responders:
       - { at: close, by: hanako, approve: true }
       - { at: close, by: taro, approve: true }
+      - { at: outside/tested, by: jiro, answer: { refused: true } }
       - { at: contents, by: taro, choose: abort, reason: later }
     expect: { ran: [close/aurora] }
   - name: a public policy that is blocked is not public

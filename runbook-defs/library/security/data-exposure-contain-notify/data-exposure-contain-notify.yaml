@@ -4,8 +4,8 @@ category: security
 owner: "@platform-sre"
 summary: >-
   For an S3 bucket, or an EBS, RDS or Aurora snapshot. Saves who may read it and, after two approvals, removes public
-  access. An undo never makes it public again. Then it asks what the data contained, lists the regulatory notifications
-  that may be due, and waits until they are sent. Your legal team decides which to send, and you send them. Access by
+  access. An undo never makes it public again. A responder tests that outsiders are refused. Then it asks what the
+  data contained, lists the regulatory notifications that may be due, and waits until they are sent. Your legal team decides which to send, and you send them. Access by
   specific accounts, public databases and finding out who has read the data need manual work.
 symptoms:
   - bucket or snapshot is public
@@ -72,6 +72,7 @@ steps:
     lock: exposure/${params.name}
     run: exposure-close
     with: { name: "${params.name}", kind: "${params.kind}", region: "${params.region}" }
+  - { id: outside, when: steps.access.open, run: exposure-test, with: { name: "${params.name}", kind: "${params.kind}" } }
 
   # Report. The clocks run from when it was known, not from when it is proven.
   - set: { known: params.knownAt.orValue(run.started) }
@@ -101,10 +102,22 @@ steps:
       fields:
         proof: { type: string, max: 300, description: A ticket or URL with the proof }
       within: 24h
+  - set:
+      usual: lastDay(vars.known, 30, "Asia/Tokyo")
+      attacked: lastDay(vars.known, 60, "Asia/Tokyo")
+  - id: leaks
+    when: "!steps.outside.refused.orValue(true)"
+    finish:
+      outcome: handed-over
+      message: >-
+        Public access to ${params.name} is switched off, but it is NOT contained: ${steps.outside.answered.orValue(false) ? "an outsider still got
+        it" : "nobody has tested it"}. Remove access through CloudFront, access points and other accounts, and test as an outsider.
+        ${steps.contents.japan ? "The final report in Japan is due by " + vars.usual + " (Japan time), or by " + vars.attacked + " after an
+        attack. This run does not remind you." : ""}
   - finish:
       outcome: done
       message: >-
-        ${params.name} is not public, as AWS reports its settings. Not verified: an anonymous request, access by other accounts or through
-        CloudFront, and copies. ${steps.contents.by} says: ${steps.contents.basis} ${steps.contents.japan ? "The final report in Japan is
-        due by " + lastDay(vars.known, 30, "Asia/Tokyo") + " (Japan time), or by " + lastDay(vars.known, 60, "Asia/Tokyo") + " after an
+        ${params.name} is not public, ${steps.access.open ? "and a test as an outsider was refused" : "as AWS reports its settings; this run
+        contained nothing"}. Not verified: access by specific accounts, and copies. ${steps.contents.by} says: ${steps.contents.basis}
+        ${steps.contents.japan ? "The final report in Japan is due by " + vars.usual + " (Japan time), or by " + vars.attacked + " after an
         attack. This run does not remind you." : ""}

@@ -98,6 +98,9 @@ final class ReplyParser {
     if (types.isEmpty() && context.runbook.actions().containsKey(key)) {
       types.add(context.runbook.facts(key));
     }
+    if (types.isEmpty() && key.equals(HealthAnswers.EARLIER_ACTION)) {
+      return types(HealthAnswers.ACTION);
+    }
     return types.stream().distinct().toList();
   }
 
@@ -228,6 +231,9 @@ final class ReplyParser {
             .map(
                 type -> {
                   Object given = TypedJson.of(node, type.output());
+                  if (type.name().equals(HealthAnswers.ACTION) && given instanceof Map<?, ?> all) {
+                    given = HealthAnswers.narrowed(all);
+                  }
                   return new Read(
                       given,
                       AnswerCompletion.complete(

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.testing;
 
+import dev.tasuki.runbook.testing.HealthAnswers;
 import dev.tasuki.runbook.testing.Reply;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import java.util.ArrayList;
@@ -44,7 +45,11 @@ final class Script {
       return Optional.empty();
     }
     int tried = tries.merge(together.contains(action) ? action : path, 1, Integer::sum);
-    return Optional.of(replies.get(Math.min(tried, replies.size()) - 1));
+    Reply reply = replies.get(Math.min(tried, replies.size()) - 1);
+    return Optional.of(
+        action.equals(HealthAnswers.ACTION) && reply instanceof Reply.Says says
+            ? new Reply.Says(HealthAnswers.narrowed(says.output()))
+            : reply);
   }
 
   /** {@code each.0/cordon/undo}, {@code cordon/undo}, and then the action. */
@@ -64,6 +69,9 @@ final class Script {
       rest = rest.substring(slash + 1);
     }
     keys.add(action);
+    if (action.equals(HealthAnswers.ACTION)) {
+      keys.add(HealthAnswers.EARLIER_ACTION);
+    }
     return keys;
   }
 }

@@ -22,6 +22,7 @@ alert:
   detail: { isPublic: true, status: ACTIVE, resourceType: "AWS::S3::Bucket", resource: "arn:aws:s3:::customers-$ROUND" }
 finding: [open to everybody, PutBucketAcl (intern)]
 forms:
+  outside/tested: { refused: true }
   contents: { japan: true, europe: false, cards: false, basis: 900 names and addresses. }
   reported: { proof: LEGAL-1 }
 kill-at: s3:PutPublicAccessBlock

@@ -22,6 +22,6 @@ controllers:
     when: has(vars.it.metadata.deletionTimestamp)
     patch: { metadata: { finalizers: null } }
     then: [{ delete: /api/v1/nodes/karpenter-$ROUND }]
-params: { node: karpenter-$ROUND, patience: 5s }
+params: { node: karpenter-$ROUND, patience: 5s, steady: 5s }
 finding: [(Karpenter), its kubelet has stopped reporting]
 recovered: [size(vars.claim) == 0, size(vars.node) == 0]

@@ -112,7 +112,8 @@ class RolloutHandlerIT {
         .containsExactly(
             "replaces the 2 pods of Deployment \"%s/api\", a few at a time"
                 .formatted(shop.namespace()),
-            "serving pods at stake: 2");
+            "serving pods at stake: 2",
+            "no fresh pod is tried first; only the rollout strategy protects them");
     Rollout.Output first = roll("restart", "Deployment", 0, RealAttempt.ungated()).output();
     Rollout.Output again = roll("restart", "Deployment", 0, RealAttempt.ungated()).output();
 

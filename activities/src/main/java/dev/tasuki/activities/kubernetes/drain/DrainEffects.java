@@ -30,6 +30,7 @@ final class DrainEffects {
     List<Text> lines = new ArrayList<>();
     int evicted = sorted.evict().size();
     lines.add(evicted == 1 ? Text.of("drain.evicts.one") : Text.of("drain.evicts", evicted));
+    lines.add(Text.of("stake.pods", sorted.evict().stream().filter(PodFields::ready).count()));
     if (!NodeFields.unschedulable(node)) {
       lines.add(Text.of("drain.cordon"));
     }

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,12 +69,15 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
     }
     if (beingDeleted) {
       Text effect = Text.of("deleting.waits", what);
-      return Prepared.awaited(facts, effects(there, effect), () -> before, waiting);
+      return Prepared.awaited(facts, effects(there, List.of(effect)), () -> before, waiting);
     }
     refuseUnexpected(input, there);
+    List<Text> lines = new ArrayList<>(List.of(Text.of("deletes", what, uid)));
+    lines.addAll(ServingPods.deletedWith(there, propagation(input).equals("Orphan")));
+    lines.add(whatItOwns(input));
     return Prepared.awaited(
             facts,
-            effects(there, Text.of("deletes", what, uid), whatItOwns(input)),
+            effects(there, lines),
             () -> {
               String version = there.getMetadata().getResourceVersion();
               attempt.progress(Map.of(ASKED, version, "line", "deletes %s".formatted(what)));
@@ -109,10 +113,9 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
         asked.changed());
   }
 
-  private static List<Text> effects(GenericKubernetesResource there, Text... first) {
+  private static List<Text> effects(GenericKubernetesResource there, List<Text> first) {
     return Effects.of(
-        List.of(first),
-        finalizers(there).stream().map(name -> Text.of("finalizer", name)).toList());
+        first, finalizers(there).stream().map(name -> Text.of("finalizer", name)).toList());
   }
 
   private static Text whatItOwns(Input input) {

@@ -107,6 +107,7 @@ public record InspectWorkloadHandler(KubernetesClients clients, InstantSource cl
         .filter(budget -> budget.getStatus() != null && budget.getSpec().getSelector() != null)
         .filter(budget -> LabelSelectors.fits(budget.getSpec().getSelector(), labels))
         .mapToLong(budget -> FlatFields.number(budget.getStatus().getDesiredHealthy()))
+        .map(healthy -> Math.max(1, healthy)) // A budget for drains does not ask for an outage.
         .max()
         .orElse(Math.max(1, wanted * 3 / 4));
   }

@@ -5,6 +5,7 @@ import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.Resumed;
+import dev.tasuki.activities.kubernetes.object.ServingPods;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
@@ -15,6 +16,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,9 +50,13 @@ public record ScaleHandler(KubernetesClients clients) implements ObjectHandler<I
     }
     refuseOther(input, now);
     Text effect = effect(input, now);
+    List<Text> effects = new ArrayList<>(effects(effect, scaledBy));
+    if (input.replicas() < now) {
+      effects.add(1, ServingPods.scaledDown(whole, now, input.replicas()));
+    }
     return Prepared.change(
             facts(read, scaledBy),
-            effects(effect, scaledBy),
+            effects,
             () -> {
               attempt.progress(Map.of("uid", uid, PREVIOUS, now, "line", effect.english()));
               GenericKubernetesResource after = workload.merge(whole, patch(input), "scale");

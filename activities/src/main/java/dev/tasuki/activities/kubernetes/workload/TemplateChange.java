@@ -1,6 +1,6 @@
 package dev.tasuki.activities.kubernetes.workload;
 
-import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.activities.kubernetes.object.ServingPods;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -31,10 +31,12 @@ record TemplateChange(Map<String, Object> patch, List<Text> stake) {
       FreshPods fresh) {
     if (!trial.isPositive()) {
       // Pods are not listed, since roles that were made for a change without a trial may not.
-      long ready =
-          Tree.number(read, "status", "readyReplicas") + Tree.number(read, "status", "numberReady");
+      long ready = ServingPods.of(read);
       return new TemplateChange(
-          RolloutTrial.end(patch, read), List.of(Text.of("stake.pods", ready)));
+          RolloutTrial.end(patch, read),
+          ready == 0
+              ? List.of(Text.of("stake.pods", 0))
+              : List.of(Text.of("stake.pods", ready), unprotected(read)));
     }
     KubernetesClient client = fresh.clients().reading(fresh.attempt().call());
     WorkloadPods pods = WorkloadPods.of(client, read);
@@ -46,11 +48,19 @@ record TemplateChange(Map<String, Object> patch, List<Text> stake) {
     boolean tried = replaced.size() == serving.size() && RolloutTrial.possible(pods, trial, now);
     if (tried) {
       stake.add(Text.of("stake.trial", trial.toSeconds()));
+    } else if (!replaced.isEmpty()) {
+      stake.add(unprotected(read));
     }
     stake.addAll(ChangedConfigMaps.since(client, serving));
     return new TemplateChange(
         tried ? RolloutTrial.begin(patch, pods, trial, true, now) : RolloutTrial.end(patch, read),
         stake);
+  }
+
+  private static Text unprotected(GenericKubernetesResource workload) {
+    return Workloads.strategy(workload).equals("Recreate")
+        ? Text.of("stake.all-at-once")
+        : Text.of("stake.untried");
   }
 
   private static boolean isOf(Pod pod, long revision, WorkloadPods pods) {
