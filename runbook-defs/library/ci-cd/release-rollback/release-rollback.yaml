@@ -84,7 +84,8 @@ decide:
     finish: { outcome: no-action, message: "${vars.name} has rolled out after all." }
   - id: notBlamed                         # being recent is no evidence
     when: run.mode == "diagnose" && !vars.blamed && !vars.named
-    finish: { outcome: handed-over, message: '${steps.why.finding.en} No evidence ties a failure to the present release of ${vars.name}. If you know better, execute this runbook.' }
+    finish: { outcome: handed-over, message: '${steps.why.finding.en} No evidence ties a failure to the present release of ${vars.name}. If you know better, execute this runbook.',
+              next: workload-diagnose, with: { namespace: "${vars.space}", workload: "${vars.name}" } }
   - id: elsewhere
     when: steps.app.managedBy.tool in ["flux", "controller"]
     finish: { outcome: handed-over, message: '${steps.app.managedBy.tool} ${steps.app.managedBy.name} would undo a rollback of ${vars.name}.

@@ -10,6 +10,7 @@ symptoms.2: 顧客からエラーの連絡
 symptoms.3: ランブックのない重大アラート
 parameters.summary: 何が起きているか（1 行）
 parameters.service: 疑わしいサービス（カタログ上の名前）
+parameters.namespace: クラスター内の Namespace
 parameters.impact: 影響を受ける利用者の範囲。unknown ならサービスの tier か alertSeverity で判断し、どちらも使えなければ most とみなす
 parameters.security: 攻撃の兆候がある（CSIRT も呼び出す）
 parameters.category: 点検する領域
@@ -22,15 +23,16 @@ service.title: ${params.service} の影響範囲
 fitting.title: 候補のランブック
 fitting.evidence: 一次切り分け時点の候補ランブック
 finding.message: >-
-  利用者への影響: ${vars.impact}（${listed(vars.whom, "カタログに記載なし")}）。検出: ${listed(vars.seen, "なし")}。
+  利用者への影響: ${vars.impact}（${listed(vars.whom, "カタログに記載なし")}）。検出: ${listed(vars.seen, "なし（正常とは限りません）")}。${steps.probes.cause.ja}
   点検できなかった項目: ${listed(steps.probes.unread, "なし")}。候補のランブック: ${listed(vars.next, "なし")}。
   実行するとインシデントを起票して関係者を呼び出します。今回は誰も呼び出していません。
 open.title: インシデントの起票と呼び出し
 incident.title: インシデントの確認
 record.title: 切り分け結果の記録
 fact.title: 検出内容の記録
+cause.title: 診断結果の記録
 news.title: 最初の状況報告
 ticket.title: チケットの起票
 link.title: チケットをカードに掲載
 diagnose.title: 候補のランブックによる診断
-opened.message: '以降の対応は ${steps.open.id}（${steps.incident.severity}）で行います。検出: ${listed(vars.seen, "なし")}。'
+opened.message: '以降の対応は ${steps.open.id}（${steps.incident.severity}）で行います。検出: ${listed(vars.seen, "なし（正常とは限りません）")}。${steps.probes.cause.ja}'

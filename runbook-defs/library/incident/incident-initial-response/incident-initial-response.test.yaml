@@ -15,9 +15,9 @@ given:
 
 cases:
   - name: a critical alert of a service starts it
-    alert: { name: ShopErrors, severity: critical, cluster: prod-a, labels: { service: shop, severity: critical },
+    alert: { name: ShopErrors, severity: critical, cluster: prod-a, labels: { service: shop, namespace: store, severity: critical },
       annotations: { summary: Checkout fails, tasuki_impact: some } }
-    expect: { starts: { target: prod-a, start: execute, params: { summary: Checkout fails, impact: some, alertName: ShopErrors } } }
+    expect: { starts: { target: prod-a, start: execute, params: { summary: Checkout fails, namespace: store, impact: some, alertName: ShopErrors } } }
 
   - name: a critical alert needs no service, however its severity is written
     alert: { name: CheckoutDown, cluster: prod-a, labels: { severity: P1 }, annotations: { tasuki_impact: Most } }
@@ -76,7 +76,7 @@ cases:
       ran: [open, fact, news, diagnose]
       inputs:
         open: { impact: unknown, atLeast: SEV4 }
-        fact: { text: "一次切り分けで検出: なし. 点検できなかった項目: PVC. 候補のランブック: release-rollback." }
+        fact: { text: "一次切り分けで検出: なし（正常とは限りません）. 点検できなかった項目: PVC. 候補のランブック: release-rollback." }
 
   - name: an incident that is joined keeps its status update and ticket
     answers:
@@ -137,7 +137,7 @@ cases:
     expect: { outcome: aborted, ran: [open], undone: [] }
 
   - name: every category is probed, and each finding names the runbook that diagnoses it
-    params: { category: all }
+    params: { category: all, service: checkout }
     target: { name: prod-a, eks: prod-a }
     answers:
       probes/api: { ok: false }
@@ -172,13 +172,43 @@ cases:
       message: API NotReady, DNS/CNI NotReady 1, Pod CrashLoopBackOff 1 (shop/web-1), Pod ImagePullBackOff 1 (shop/web-2), Pod Pending 1
       inputs:
         diagnose:
-          known: [namespace=shop, workload=Deployment/shop, service=shop]
           candidates: [eks-api-unreachable, cluster-dns-recover, pod-crashloop-recover namespace=shop workload=Pod/web-1,
             image-pull-recover namespace=shop workload=Pod/web-2, pod-pending-resolve namespace=mail,
             pvc-bind-and-mount-recover namespace=shop claim=data, release-rollback namespace=shop workload=Deployment/shop,
             pod-crashloop-recover namespace=istio-system workload=Deployment/istiod, mesh-traffic-recover namespace=shop service=cart,
             eks-addon-recover addon=vpc-cni, batch-rerun namespace=shop job=bill, db-failover kind=instance database=orders,
             cloud-audit-restore recorder=main, api-gateway-recover api=pay, quota-raise service=ec2, db-failover, release-rollback]
+
+  - name: with every pod Ready the diagnosis names the cause, in the alert's namespace
+    params: { category: pod, namespace: store, service: frontend }
+    answers:
+      probes/pods: {}
+      probes/why: { finding: { en: Service/api selects no pod. }, causes: [{ kind: service-selector, object: Service/api, related: true }] }
+    expect:
+      outcome: done
+      message: "Found: Service/api (service-selector). Service/api selects no pod."
+      inputs:
+        cause: { text: Service/api selects no pod. }
+        diagnose: { known: [namespace=store], candidates: [workload-diagnose namespace=store workload=Service/frontend, db-failover, release-rollback] }
+
+  - name: a pod of another namespace is not blamed, and finding nothing is not an all-clear
+    params: { category: ci-cd }
+    answers:
+      probes/pods: { items: [{ namespace: mail, name: send-1, waiting: CrashLoopBackOff }] }
+      deployments: { items: [{ namespace: store, name: shop, replicas: 1, updatedReplicas: 1 }] }
+      probes/why: { finding: { en: No cause was found. } }
+    expect:
+      outcome: done
+      message: "Found: nothing, which is not an all-clear. No cause was found."
+      inputs: { diagnose: { known: [namespace=store, workload=Deployment/shop, service=shop], candidates: [db-failover, release-rollback] } }
+
+  - name: a diagnosis that fails is named, and the pods of its namespace still count
+    mode: diagnose
+    params: { category: pod, namespace: store }
+    answers:
+      probes/pods: { items: [{ namespace: store, name: web-1, waiting: CrashLoopBackOff }] }
+      probes/why: { error: denied }
+    expect: { outcome: done, message: "Pod CrashLoopBackOff 1 (store/web-1). Not probed: Workload." }
 
   - name: a trail that was just stopped is SEV2 though no user is affected
     params: { category: audit-trail, impact: none }

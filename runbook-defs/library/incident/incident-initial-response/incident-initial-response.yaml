@@ -15,6 +15,7 @@ premise:                                  # checked before anyone is paged; if f
 parameters:
   summary: { type: string, max: 200, description: "What is wrong, in one line" }
   service: { type: string, default: "", max: 100, description: "The service that is suspected, as the catalogue names it" }
+  namespace: { type: string, default: "", pattern: "([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)?", description: Its namespace in the cluster }
   impact: { type: string, default: unknown, choices: [none, some, most, unknown],
             description: "How many users are affected. If unknown the service's tier decides, or alertSeverity; otherwise it counts as most" }
   security: { type: bool, default: false, description: "There are signs of an attacker, so the CSIRT is paged too" }
@@ -32,6 +33,7 @@ triggers:
     with:                                 # a rule without data says nothing of its service and users
       summary: ${alert.title}
       service: '${alert.meaning == "no-data" ? "monitoring" : alert.labels.service}'
+      namespace: '${alert.meaning == "no-data" ? "" : alert.labels.?exported_namespace.or(alert.labels.?namespace).orValue("")}'
       impact: '${alert.meaning == "no-data" ? "unknown" : alert.annotations.?tasuki_impact.or(alert.labels.?tasuki_impact).value().lowerAscii()}'
       security: ${alert.meaning == "threat"}
       alertName: '${alert.name != "" ? alert.name : alert.source}'
@@ -41,7 +43,7 @@ triggers:
 
 preflight:
   - parallel:
-      - { id: probes, title: Quick probes, run: incident-probes, with: { category: "${params.category}", service: "${params.service}" } }
+      - { id: probes, title: Quick probes, run: incident-probes, with: { category: "${params.category}", service: "${params.service}", namespace: "${params.namespace}" } }
       - { id: around, title: Check for other ongoing problems, run: preflight }
       - id: service
         title: Who uses ${params.service}?
@@ -77,7 +79,7 @@ decide:
       outcome: done
       message: >-
         Users affected: ${vars.impact} (${listed(vars.whom, "the catalogue does not say who")}). Found: ${listed(vars.seen,
-        "nothing")}. Not probed: ${listed(steps.probes.unread, "nothing")}. Matching runbooks: ${listed(vars.next, "none")}. It
+        "nothing, which is not an all-clear")}.${steps.probes.cause.en} Not probed: ${listed(steps.probes.unread, "nothing")}. Matching runbooks: ${listed(vars.next, "none")}. It
         would open an incident and page responders; nobody was paged.
 
 act:
@@ -95,7 +97,7 @@ act:
       security: ${params.security}
       detected: ${params.detected}
   - { id: incident, title: Read the incident, action: incident.get, with: { id: "${steps.open.id}" } }
-  - set: { ja: steps.incident.language == "ja", none: 'steps.incident.language == "ja" ? "なし" : "none"' }
+  - set: { ja: steps.incident.language == "ja", none: 'steps.incident.language == "ja" ? "なし" : "none"', cause: 'steps.probes.cause[steps.incident.language == "ja" ? "ja" : "en"].trim()' }
   - id: record
     title: Record what was found
     on-failure: continue                  # responders have been paged; what one system refuses must not hold up the rest
@@ -107,9 +109,10 @@ act:
           op: fact
           id: ${steps.open.id}
           text: >-
-            ${steps.open.changed ? "" : params.summary + ". "}${vars.ja ? "一次切り分けで検出" : "The first triage found"}: ${listed(vars.seen, vars.none)}.
+            ${steps.open.changed ? "" : params.summary + ". "}${vars.ja ? "一次切り分けで検出" : "The first triage found"}: ${listed(vars.seen, vars.ja ? "なし（正常とは限りません）" : "nothing, which is not an all-clear")}.
             ${vars.ja ? "点検できなかった項目" : "Not probed"}: ${listed(steps.probes.unread, vars.none)}.
             ${vars.ja ? "候補のランブック" : "Runbooks that fit"}: ${listed(vars.next, vars.none)}.
+      - { id: cause, title: Note the diagnosis, when: vars.cause != "", action: incident.update, with: { op: fact, id: "${steps.open.id}", text: "${vars.cause}" } }
       - id: news
         title: Post the first status update
         when: steps.open.changed          # an incident that was joined has its own
@@ -144,4 +147,4 @@ act:
   - id: opened
     finish:
       outcome: done
-      message: 'The response continues in ${steps.open.id} (${steps.incident.severity}). Found: ${listed(vars.seen, "nothing")}.'
+      message: 'The response continues in ${steps.open.id} (${steps.incident.severity}). Found: ${listed(vars.seen, "nothing, which is not an all-clear")}.${steps.probes.cause.en}'

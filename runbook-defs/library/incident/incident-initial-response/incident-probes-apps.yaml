@@ -3,6 +3,7 @@ title: Quick probes of releases, the mesh, jobs and add-ons
 parameters:
   category: { type: string, max: 20, description: One of the 14 categories or all }
   service: { type: string, max: 100, description: The service that is suspected }
+  namespace: { type: string, default: "", max: 63, description: Its namespace }
 steps:
   - on-failure: continue
     parallel:
@@ -21,7 +22,7 @@ steps:
             .filter(l, size(l) > 0).map(l, ["Mesh NotReady " + l[0].namespace + "/" + l[0].name,
             "pod-crashloop-recover namespace=" + l[0].namespace + " workload=Deployment/" + l[0].name])
           known: >-                       # only where the name leaves no doubt
-            flatten([result.items.filter(d, d.name == params.service)].filter(l, size(l) == 1)
+            flatten([result.items.filter(d, d.name == params.service && params.namespace in ["", d.namespace])].filter(l, size(l) == 1)
             .map(l, ["namespace=" + l[0].namespace, "workload=Deployment/" + l[0].name, "service=" + l[0].name]))
         timeout: 1m
       - id: mesh

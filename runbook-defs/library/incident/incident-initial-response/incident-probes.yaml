@@ -6,9 +6,10 @@ summary: >-
 parameters:
   category: { type: string, default: all, max: 20, description: One of the 14 categories or all }
   service: { type: string, default: "", max: 100, description: The service that is suspected }
+  namespace: { type: string, default: "", max: 63, description: Its namespace }
 steps:
   - parallel:
-      - { id: apps, run: incident-probes-apps, with: { category: "${params.category}", service: "${params.service}" } }
+      - { id: apps, run: incident-probes-apps, with: { category: "${params.category}", service: "${params.service}", namespace: "${params.namespace}" } }
       - { id: account, run: incident-probes-account, with: { category: "${params.category}" } }
       - id: api
         title: Is the API server ready?
@@ -34,7 +35,7 @@ steps:
         title: Which pods crash or wait?
         when: params.category in ["all", "pod", "ci-cd"]
         action: kubernetes.list
-        with: { kind: Pod, fields: status.phase!=Succeeded, limit: 5000 }
+        with: { kind: Pod, namespace: "${params.namespace}", fields: status.phase!=Succeeded, limit: 5000 }
         keep:
           hits: >-
             [result.items.filter(p, p.waiting == "CrashLoopBackOff")].filter(l, size(l) > 0).map(l,
@@ -64,7 +65,7 @@ steps:
         title: Which volume claims are not bound?
         when: params.category in ["all", "storage"]
         action: kubernetes.list
-        with: { kind: PersistentVolumeClaim, limit: 5000 }
+        with: { kind: PersistentVolumeClaim, namespace: "${params.namespace}", limit: 5000 }
         keep:
           hits: >-
             [result.items.filter(c, !c.ready)].filter(l, size(l) > 0).map(l, ["PVC Pending " + string(size(l)),
@@ -72,16 +73,37 @@ steps:
         timeout: 1m
         on-failure: continue
   - set:
+      home: listed(params.namespace, steps.apps.known[?0].orValue("").replace("namespace=", ""))
+      subject: >-
+        params.namespace == "" ? steps.apps.known[?1].orValue("").replace("workload=", "")
+        : params.service.matches("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$") ? "Service/" + params.service : ""
+  - id: why
+    title: Why do the workloads of ${vars.home} fail?
+    when: vars.home != "" && params.category in ["all", "pod", "network", "ci-cd"]
+    action: kubernetes.diagnose
+    with: { namespace: "${vars.home}", of: "${vars.subject}" }
+    keep:
+      causes: result.causes.filter(c, c.related).map(c, c.object + " (" + c.kind + ")")
+      finding: '{"en": " " + result.finding.en, "ja": result.finding.ja}'
+    timeout: 1m
+    on-failure: continue
+  - set:                                  # other namespaces are not suspected, and a diagnosis replaces the guesses
+      guesses: >-
+        (steps.pods.hits.orValue([]) + steps.claims.hits.orValue([]) + steps.apps.hits).filter(h, vars.home == ""
+        || !h[1].contains(" namespace=") || h[0].startsWith("Mesh") || state.why != "done" && (h[1] + " ").contains(" namespace=" + vars.home + " "))
+      diagnosed: >-
+        [steps.why.causes.orValue([])].filter(l, size(l) > 0).map(l, [l.join(", "),
+        "workload-diagnose namespace=" + vars.home + (vars.subject == "" ? "" : " workload=" + vars.subject)])
       apiFails: '!steps.api.ok.orValue(state.api == "skipped")'
-      states: '{"API": state.api, "Node": state.nodes, "Pod": state.pods, "DNS/CNI": state.network, "PVC": state.claims}'
+      states: '{"API": state.api, "Node": state.nodes, "Pod": state.pods, "DNS/CNI": state.network, "PVC": state.claims, "Workload": state.why}'
   - set:
       hits: >-
         [[steps.api.ok.hasValue() ? "API NotReady" : "", "eks-api-unreachable"]].filter(h, vars.apiFails)
-        + steps.nodes.hits.orValue([]) + steps.network.hits.orValue([]) + steps.pods.hits.orValue([])
-        + steps.claims.hits.orValue([]) + steps.apps.hits + steps.account.hits
+        + steps.nodes.hits.orValue([]) + steps.network.hits.orValue([]) + vars.diagnosed + vars.guesses + steps.account.hits
 outputs:
   findings: vars.hits.map(h, h[0]).filter(f, f != "")
   candidates: vars.hits.map(h, h[1]).filter(c, c != "")
-  known: steps.apps.known
+  cause: 'steps.why.finding.orValue({"en": "", "ja": ""})'
+  known: 'size(steps.apps.known) == 0 && vars.home != "" ? ["namespace=" + vars.home] : steps.apps.known'
   unread: sort(vars.states.filter(name, !(vars.states[name] in ["done", "skipped"])) + steps.apps.unread + steps.account.unread)
   wide: vars.apiFails || steps.nodes.wide.orValue(false) || steps.account.unaudited

@@ -83,7 +83,8 @@ decide:
       with: { namespace: "${params.namespace}", workload: "${vars.name}", recent: "${params.recent}" }
   - id: byHand
     when: vars.name.startsWith("Pod/") || vars.fault.pod == "" || params.setting == "" && !vars.badRelease && vars.fix != "restart"
-    finish: { outcome: handed-over, message: "${steps.why.finding.en}" }
+    finish: { outcome: handed-over, message: "${steps.why.finding.en}", next: workload-diagnose,
+              with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
   - id: checks
     when: vars.badRelease
     run: release-checks

@@ -57,7 +57,8 @@ decide:
         : "autoscaler-at-maximum" in vars.kinds && steps.it.waiting == 0 && size(vars.scalers) > 0 ? "autoscaler" : ""
   - id: other
     when: vars.cause == ""
-    finish: { outcome: handed-over, message: "${steps.why.finding.en}" }
+    finish: { outcome: handed-over, message: "${steps.why.finding.en}", next: workload-diagnose,
+              with: { namespace: "${params.namespace}", workload: "${params.workload}" } }
   - id: byHand
     when: vars.cause == "nodes" && params.nodegroup == ""
     finish: { outcome: handed-over, message: '${steps.why.finding.en} To add nodes, start again with "nodegroup".' }

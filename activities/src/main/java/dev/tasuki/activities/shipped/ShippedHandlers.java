@@ -46,6 +46,7 @@ import dev.tasuki.activities.kubernetes.object.DeleteObjectHandler;
 import dev.tasuki.activities.kubernetes.object.GetObjectHandler;
 import dev.tasuki.activities.kubernetes.object.ListObjectsHandler;
 import dev.tasuki.activities.kubernetes.object.PatchObjectHandler;
+import dev.tasuki.activities.kubernetes.object.SetFieldHandler;
 import dev.tasuki.activities.kubernetes.object.WaitForHandler;
 import dev.tasuki.activities.kubernetes.pod.ForceDeletePodHandler;
 import dev.tasuki.activities.kubernetes.pod.PrunePodsHandler;
@@ -110,6 +111,7 @@ public final class ShippedHandlers {
             new NetCheckHandler(clusters, works, clock),
             new NodeLogsHandler(clusters, uploads, clock),
             new PatchObjectHandler(clusters),
+            new SetFieldHandler(clusters),
             new PauseAutosyncHandler(clusters),
             new PodLogsHandler(clusters, works),
             new PrunePodsHandler(clusters, clock),

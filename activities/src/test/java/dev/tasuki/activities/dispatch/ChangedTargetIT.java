@@ -93,6 +93,7 @@ class ChangedTargetIT {
               Map.entry("kubernetes.rollout", "RolloutHandlerIT"),
               Map.entry("kubernetes.run-job", "JobHandlersIT"),
               Map.entry("kubernetes.scale", WORKLOADS),
+              Map.entry("kubernetes.set-field", "SetFieldIT"),
               Map.entry("kubernetes.set-resources", PODS),
               Map.entry("kubernetes.start-cronjob", PODS),
               Map.entry("kubernetes.taint-node", WORKLOADS),

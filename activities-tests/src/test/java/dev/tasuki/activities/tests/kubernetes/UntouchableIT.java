@@ -19,6 +19,7 @@ import dev.tasuki.catalogue.kubernetes.PatchObject;
 import dev.tasuki.catalogue.kubernetes.PrunePods;
 import dev.tasuki.catalogue.kubernetes.QuarantinePods;
 import dev.tasuki.catalogue.kubernetes.ReleasePods;
+import dev.tasuki.catalogue.kubernetes.SetField;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode;
 import dev.tasuki.catalogue.kubernetes.node.NodeLogs;
@@ -200,6 +201,10 @@ class UntouchableIT {
                     Map.of("metadata", Map.of("labels", Map.of("room", "7"))),
                     false)),
         new Asked<>(PatchObject.CONTRACT, UntouchableIT::patch),
+        new Asked<>(
+            SetField.CONTRACT,
+            (namespace, name) ->
+                new SetField.Input("Deployment", namespace, name, "/spec/paused", "", "true")),
         new Asked<>(
             DeleteObject.CONTRACT,
             (namespace, name) ->

@@ -1,0 +1,30 @@
+texts: ja
+title: ワークロード・サービス障害の原因特定と修正
+summary: >-
+  Pod、Service、設定、ログからエラーをたどり、原因を最大 3 つ特定します。すべての Pod が Ready でも調べられます。
+  原因ごとに承認を得て、リリースの切り戻し、メモリ上限やクォータの引き上げ、Pod の再起動、ノードの cordon 解除、taint の削除、
+  Service のセレクターやレプリカ数などの復元を行います。以前の値の記録がなければ、フォームで候補を示します。
+  その後、原因が解消したままであることを再診断で確認します。その他の原因と、GitOps やオペレーターが管理するオブジェクトは、手順を示して引き継ぎます。
+  原因が見つからなくても、正常とは限りません。
+symptoms.1: サービスのエラー率が高い
+symptoms.2: Pod は Ready なのにリクエストが失敗する
+symptoms.3: Service にエンドポイントがない
+symptoms.4: サービス間の接続が拒否される
+symptoms.5: Deployment が Pod を作成しない
+parameters.namespace: Namespace
+parameters.workload: 障害の対象（Service/api、Deployment/api、Pod/NAME など）。空なら Namespace 全体
+parameters.only: このオブジェクト（Service/api など）にある原因だけを修正する
+parameters.protected: Role、Namespace のラベル、kube-system も変更する。may-change が必要で、前の 2 つには patch 権限も必要
+parameters.downtime: ロールアウト中の Pod 不足を許容する
+parameters.steady: 原因が解消した状態を保つべき時間
+why.title: 原因を診断
+nothing.message: '${steps.why.finding.ja}${params.only == "" ? "" : "次のオブジェクトに原因はありません: " + params.only + "。"}'
+guarded.message: >-
+  ${steps.why.finding.ja}${vars.own[0].fix.object} は保護されています。手動で変更するか、may-change と RBAC で許可したうえで protected=true を指定して再実行してください。
+finding.message: >-
+  ${steps.why.finding.ja}発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
+before.evidence: 変更前の診断結果
+again.title: 原因の解消とワークロードの稼働を確認
+again.status: ${result.finding.ja}
+more.message: 原因は修正しましたが、問題が残っています。${steps.again.finding.ja}
+fixed.message: '${vars.fixes.map(c, c.fix.object).join(", ")} を修正しました。デプロイ元にも同じ変更を反映し、アラートの解消を確認してください。'

@@ -1,0 +1,165 @@
+test: workload-diagnose
+given:
+  target: { name: prod-a }
+  params: { namespace: shop, workload: Service/frontend, steady: 5s }
+  answers:
+    why:
+      finding: { en: Service/api selects no pod. }
+      causes:
+        - { kind: service-selector, object: Service/api, related: true, fix: { action: set-field, namespace: shop, object: Service/api,
+            field: /spec/selector, before: '{"app":"api-server"}', after: '{"app":"api"}', known: true } }
+    workload-has-cause/latest: { causes: [{ kind: service-selector, related: true }] }
+    around/health: {}
+    around/alerts: {}
+    around/freeze: {}
+    before: {}
+    again: { desired: 1, available: 1 }
+    app: { workload: Deployment/api, release: { revision: 41, previous: 40 } }
+    workload-may-roll/current: { rolls: true, available: 3, kept: 3, needed: 2, release: { revision: 41 } }
+    memory-fits/nodes: { items: [{ name: n1, ready: true, allocatableMemoryBytes: 8589934592 }] }
+    seen: { observed: true }
+    ready: { done: true, available: 3 }
+
+cases:
+  - name: a warning about a service starts it
+    alert: { name: HighErrorRate, severity: medium, cluster: prod-a, labels: { namespace: shop, service: frontend, pod: frontend-1 } }
+    expect: { starts: { target: prod-a, start: propose, params: { namespace: shop, workload: Service/frontend } } }
+
+  - name: a stock alert names its workload and not the exporter
+    alert: { name: KubeDaemonSetMisScheduled, severity: medium, cluster: prod-a, labels: { namespace: shop, daemonset: agent, service: kube-state-metrics } }
+    expect: { starts: { params: { workload: DaemonSet/agent } } }
+
+  - name: an alert about a node is not about its exporter
+    alert: { name: NodeClockSkewDetected, severity: medium, cluster: prod-a, labels: { namespace: monitoring, service: node-exporter } }
+    expect: { starts: false }
+
+  - name: diagnose gives the finding
+    mode: diagnose
+    expect: { outcome: done, message: Service/api selects no pod., ran: [] }
+
+  - name: no cause is handed over and not called healthy
+    answers: { why: { finding: { en: This is not an all-clear. } } }
+    expect: { outcome: handed-over, message: not an all-clear, ran: [] }
+
+  - name: a cause that nothing ties to the alert is not fixed
+    answers:
+      why: { causes: [{ kind: crash, object: Deployment/mail, fix: { action: restart, namespace: shop, object: Deployment/mail } }] }
+    expect: { outcome: handed-over, ran: [] }
+
+  - name: a known value is put back without a form
+    responders: [{ at: put, by: hanako, approve: true }, { at: put, by: taro, approve: true }]
+    expect:
+      outcome: done
+      message: "Fixed: Service/api."
+      ran: [fields.0/field/service]
+      inputs: { fields.0/field/service: { name: api, field: /spec/selector, from: '{"app":"api-server"}', to: '{"app":"api"}' } }
+
+  - name: a cause that stays holds the run, and an undo swaps the values
+    answers: { again: { desired: 1, available: 1, causes: [{ kind: service-selector, object: Service/api, related: true }] } }
+    responders:
+      - { at: put, by: hanako, approve: true }
+      - { at: put, by: taro, approve: true }
+      - { at: again, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      ran: [fields.0/field/service]
+      undone: [fields.0/field/service]
+      inputs: { fields.0/field/service/undo: { from: '{"app":"api"}', to: '{"app":"api-server"}' } }
+
+  - name: errors that remain are not reported as fixed
+    answers: { again: { finding: { en: It logs errors. }, causes: [{ kind: errors, object: Deployment/frontend, related: true }] } }
+    responders: [{ at: put, by: hanako, approve: true }, { at: put, by: taro, approve: true }]
+    expect: { outcome: handed-over, message: something remains. It logs errors. }
+
+  - name: a cause that is gone by the time of the approval changes nothing
+    answers: { workload-has-cause/latest: [{ causes: [{ kind: service-selector, related: true }] }, {}] }
+    responders: [{ at: put, by: hanako, approve: true }, { at: put, by: taro, approve: true }]
+    expect: { outcome: no-action, ran: [] }
+
+  - name: a suggestion can be corrected, and the refused workload tries again
+    answers:
+      why:
+        causes:
+          - { kind: quota, object: ResourceQuota/budget, related: true, fix: { action: raise-quota, namespace: shop, object: ResourceQuota/budget,
+              field: /spec/hard/pods, before: "2", after: "4", thenRestart: Deployment/api } }
+    responders:
+      - { at: form, by: jiro, answer: { value: '"6"' } }
+      - { at: put, by: hanako, approve: true }
+      - { at: put, by: taro, approve: true }
+    expect:
+      outcome: done
+      ran: [fields.0/field/resourceQuota, fields.0/field/wakeDeployment]
+      inputs: { fields.0/field/resourceQuota: { from: '"2"', to: '"6"' } }
+
+  - name: a ConfigMap is put back and its pods are restarted under one approval
+    answers:
+      why:
+        causes:
+          - { kind: config-changed, object: ConfigMap/api, related: true, fix: { action: set-field, namespace: shop, object: ConfigMap/api,
+              field: /data/POOL, before: '"0"', after: '"20"', known: true, thenRestart: Deployment/api } }
+    responders: [{ at: put, by: hanako, approve: true }]
+    expect: { outcome: done, ran: [fields.0/field/configMap, fields.0/field/restart/deployment] }
+
+  - name: only the blamed taint is removed
+    answers:
+      why:
+        causes: [{ kind: node-tainted, object: Node/n1, related: true, fix: { action: remove-taint, object: Node/n1, field: "reserved:NoSchedule", names: [n1] } }]
+      kubernetes.get: { spec: { taints: [{ key: reserved, value: batch, effect: NoSchedule }, { key: gpu, effect: PreferNoSchedule }] } }
+    responders: [{ at: admit, by: hanako, approve: true }, { at: admit, by: taro, approve: true }]
+    expect: { outcome: done, inputs: { nodes.0/open/admit.0/change: { field: /spec/taints, to: '[{"key":"gpu","effect":"PreferNoSchedule"}]' } } }
+
+  - name: a cordoned node is uncordoned
+    answers:
+      why: { causes: [{ kind: node-cordoned, object: Node/n1, related: true, fix: { action: uncordon, object: Node/n1, names: [n1] } }] }
+      kubernetes.get: { spec: { unschedulable: true } }
+    responders: [{ at: admit, by: hanako, approve: true }, { at: admit, by: taro, approve: true }]
+    expect: { outcome: done, inputs: { nodes.0/open/admit.0/change: { field: /spec/unschedulable, from: "true", to: "" } } }
+
+  - name: a blamed release is rolled back
+    answers:
+      why: { causes: [{ kind: release, related: true, fix: { action: roll-back, namespace: shop, object: Deployment/api, fromRevision: 41, toRevision: 40 } }] }
+    responders: [{ at: back, by: hanako, approve: true }]
+    expect: { outcome: done, inputs: { workloads.0/pods/back/deployment: { name: api, toRevision: 40 } } }
+
+  - name: a release that came after the diagnosis is not rolled back
+    answers:
+      why: { causes: [{ kind: release, related: true, fix: { action: roll-back, namespace: shop, object: Deployment/api, fromRevision: 41, toRevision: 40 } }] }
+      workload-may-roll/current: { rolls: true, release: { revision: 42 } }
+    responders: [{ at: back, by: hanako, approve: true }, { at: workloads.0/pods/back/deployment, by: taro, choose: abort, reason: a new release }]
+    expect: { outcome: aborted, ran: [] }
+
+  - name: pods that hold an old Secret are all restarted, also under GitOps
+    answers:
+      why: { causes: [{ kind: config-stale, related: true, managedBy: { tool: flux }, fix: { action: restart, namespace: shop, object: Deployment/api } }] }
+    responders: [{ at: workloads.0/pods/restart, by: hanako, approve: true }]
+    expect: { outcome: done, inputs: { workloads.0/pods/restart/deployment: { all: true } } }
+
+  - name: a memory limit is raised
+    answers:
+      why: { causes: [{ kind: memory-limit, related: true, fix: { action: raise-memory, namespace: shop, object: Deployment/api, container: api, before: 512Mi, after: 768Mi } }] }
+    responders: [{ at: workloads.0/pods/memory, by: hanako, approve: true }]
+    expect: { outcome: done, inputs: { workloads.0/pods/memory/deployment: { memoryLimit: 768Mi } } }
+
+  - name: a limit that fits no node is not set
+    answers:
+      why: { causes: [{ kind: memory-limit, related: true, fix: { action: raise-memory, namespace: shop, object: Deployment/api, container: api, before: 512Mi, after: 768Mi } }] }
+      memory-fits/nodes: { items: [{ name: n1, ready: true, allocatableMemoryBytes: 1073741824 }] }
+    responders: [{ at: workloads.0/pods/memory, by: hanako, approve: true }, { at: workloads.0/pods/memory, by: taro, choose: abort, reason: no room }]
+    expect: { outcome: aborted, ran: [] }
+
+  - name: what Argo CD manages is not changed
+    answers:
+      why:
+        finding: { en: make the change there }
+        causes: [{ kind: service-selector, related: true, managedBy: { tool: argocd }, fix: { action: set-field, namespace: shop, object: Service/api } }]
+    expect: { outcome: handed-over, message: make the change there, ran: [] }
+
+  - name: a Role is changed only on request
+    answers:
+      why: { causes: [{ kind: api-forbidden, related: true, fix: { action: set-field, namespace: shop, object: Role/reader, field: /rules } }] }
+    expect: { outcome: handed-over, message: Role/reader is protected, ran: [] }
+
+  - name: a finalizer is never removed
+    answers:
+      why: { causes: [{ kind: finalizer, related: true, fix: { action: set-field, namespace: shop, object: ConfigMap/export, field: /metadata/finalizers } }] }
+    expect: { outcome: handed-over, ran: [] }

@@ -1,0 +1,148 @@
+runbook: workload-diagnose
+title: Find out why a workload or service fails, and fix the cause
+category: pods
+owner: "@platform-sre"
+summary: >-
+  Follows the errors through pods, Services, configuration and logs, also when every pod is Ready, and names up to three
+  causes. After approval of each, it rolls a release back, raises a memory limit or quota, restarts pods, uncordons nodes,
+  removes a taint, or puts back a field such as a Service's selector or a replica count. If the earlier value is not recorded,
+  a form suggests one. Then it diagnoses again until the cause stays gone. Other causes, and objects that GitOps or an
+  operator manages, are handed over with instructions. Finding no cause is not an all-clear.
+symptoms:
+  - service has a high error rate
+  - pods are Ready but requests fail
+  - Service has no endpoints
+  - connection refused between services
+  - Deployment creates no pods
+target: cluster
+max-duration: 90m
+premise:                                  # checked again after approval; if false, the run ends
+  - workload-has-cause: { namespace: "${params.namespace}", workload: "${params.workload}" }
+parameters:
+  namespace: { type: name, description: Its namespace }
+  workload:
+    type: string
+    default: ""
+    pattern: ((Deployment|StatefulSet|DaemonSet|Pod|Job|CronJob|Service|Ingress)/[-a-z0-9.]+)?
+    description: "What fails, such as Service/api, Deployment/api or Pod/NAME; empty for the whole namespace"
+  only: { type: string, default: "", max: 320, description: "Fix only the cause in this object, such as Service/api" }
+  protected: { type: bool, default: false,
+               description: "Also change Roles, namespace labels and kube-system. Needs may-change, and for the first two the right to patch" }
+  downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
+  steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long the cause must stay gone }
+triggers:
+  - source: any                           # a critical alert starts the triage, which starts this
+    when: >-
+      alert.meaning == "failure" && alert.severity in ["high", "medium"] && alert.labels.namespace != ""
+      && (alert.name in ["KubeDeploymentGenerationMismatch", "KubeStatefulSetGenerationMismatch", "KubeDaemonSetMisScheduled",
+      "KubePdbNotEnoughHealthyPods"] || !alert.name.matches("^(Kube|Node|Prometheus|Alertmanager|ConfigReloader|etcd)")
+      && ["deployment", "statefulset", "daemonset", "ingress", "service", "pod"].exists(label, label in alert.labels))
+    otherwise: true
+    target: ${alert.cluster}
+    with:                                 # in the alerts of kube-state-metrics, "service" and "pod" name the exporter
+      namespace: ${alert.labels.?exported_namespace.orValue(alert.labels.namespace)}
+      workload: >-
+        ${(["Deployment", "StatefulSet", "DaemonSet"] + ["Ingress", "Service", "Pod"].filter(k, !alert.name.startsWith("Kube")))
+        .filter(k, k.lowerAscii() in alert.labels).map(k, k + "/" + alert.labels[k.lowerAscii()])[?0].orValue("")}
+    start: propose
+
+preflight:
+  - id: why
+    title: Find the cause
+    action: kubernetes.diagnose
+    with: { namespace: "${params.namespace}", of: "${params.workload}" }
+  - { id: around, run: preflight }
+
+decide:
+  - set: { related: 'steps.why.causes.filter(c, c.related && params.only in ["", c.object, c.fix.object])' }
+  - set:
+      possible: >-
+        vars.related.filter(c, c.fix.action in ["uncordon", "remove-taint", "raise-quota"]
+        || c.fix.action in ["roll-back", "raise-memory", "restart"] && c.fix.object.matches("^(Deployment|StatefulSet|DaemonSet)/")
+        || c.fix.action == "set-field" && c.kind != "finalizer" && c.fix.object.matches(
+        "^(ConfigMap|Deployment|HorizontalPodAutoscaler|Ingress|Namespace|NetworkPolicy|ResourceQuota|Role|Service|StatefulSet)/"))
+  - set:                                  # GitOps or an operator would revert the change
+      own: vars.possible.filter(c, c.fix.action == "restart" || !(c.managedBy.tool in ["argocd", "flux", "controller"]))
+  - set:
+      fixes: vars.own.filter(c, params.protected || !c.fix.object.matches("^(Namespace|Role)/") && c.fix.namespace != "kube-system")
+  - id: nothing
+    when: size(vars.related) == 0
+    finish:
+      outcome: handed-over
+      message: '${steps.why.finding.en}${params.only == "" ? "" : " No cause is in " + params.only + "."}'
+  - id: guarded
+    when: size(vars.fixes) == 0 && size(vars.own) > 0
+    finish:
+      outcome: handed-over
+      message: >-
+        ${steps.why.finding.en} ${vars.own[0].fix.object} is protected. Change it manually, or allow it with may-change and RBAC and
+        start again with protected=true.
+  - id: elsewhere                         # ends the run
+    when: size(vars.fixes) == 0
+    run: cause-hand-over
+    with: { finding: "${steps.why.finding.en}", findingJa: "${steps.why.finding.ja}", kind: "${vars.related[0].kind}",
+            action: "${vars.related[0].fix.action}", object: "${listed(vars.related[0].fix.object, vars.related[0].object)}",
+            namespace: "${listed(vars.related[0].fix.namespace, vars.related[0].namespace)}", tool: "${vars.related[0].managedBy.tool}" }
+  - id: finding
+    when: run.mode == "diagnose"
+    finish: { outcome: done, message: '${steps.why.finding.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.' }
+
+protect:
+  - id: before
+    action: kubernetes.diagnose
+    with: { namespace: "${params.namespace}", of: "${params.workload}" }
+    keep: { available: result.available }
+    evidence: The diagnosis before any change
+
+act:
+  - set:                                  # fields first: new pods need them
+      ofPods: vars.fixes.filter(c, c.fix.action in ["roll-back", "raise-memory", "restart"])
+      left: steps.why.causes.filter(c, c.related).map(c, c.kind + c.object).filter(k, !vars.fixes.exists(c, c.kind + c.object == k))
+      trial: 'params.steady < duration("1m") ? params.steady : duration("1m")'
+  - id: nodes
+    foreach: { in: 'vars.fixes.filter(c, c.fix.action in ["uncordon", "remove-taint"])', as: cause, max: 3 }
+    steps:
+      - { id: open, run: nodes-admit-pods, with: { nodes: "${cause.fix.names}", taint: "${cause.fix.field}" } }
+  - id: fields
+    foreach: { in: 'vars.fixes.filter(c, c.fix.action in ["set-field", "raise-quota"])', as: cause, max: 3 }
+    steps:
+      - id: field
+        run: field-restore
+        with:
+          { namespace: "${cause.fix.namespace}", object: "${cause.fix.object}", field: "${cause.fix.field}", known: "${cause.fix.known}",
+            from: '${cause.fix.action == "set-field" ? cause.fix.before : "\"" + cause.fix.before + "\""}',
+            to: '${cause.fix.action == "set-field" ? cause.fix.after : "\"" + cause.fix.after + "\""}',
+            workload: "${cause.fix.thenRestart}", refused: '${cause.kind in ["quota", "pod-security"]}',
+            trial: "${vars.trial}", downtime: "${params.downtime}" }
+  - id: workloads
+    foreach: { in: vars.ofPods, as: cause, max: 3 }
+    steps:
+      - id: pods
+        run: workload-fix
+        with:
+          { namespace: "${cause.fix.namespace}", workload: "${cause.fix.object}", action: "${cause.fix.action}",
+            from: "${cause.fix.fromRevision}", to: "${cause.fix.toRevision}", container: "${cause.fix.container}",
+            oldLimit: "${cause.fix.before}", limit: "${cause.fix.after}", all: '${cause.kind != "crash"}',
+            trial: "${vars.trial}", downtime: "${params.downtime}" }
+
+verify:
+  - id: again
+    title: The cause is gone, and the workload serves
+    action: kubernetes.diagnose
+    with: { namespace: "${params.namespace}", of: "${params.workload}" }
+    keep:                                 # error lines stay in the logs for a while, so they are reported and not waited for
+      gone: result.causes.all(c, !c.related || c.kind in ["errors", "dependency"] || c.kind + c.object in vars.left)
+      serves: result.available >= result.desired || size(vars.left) > 0
+      read: size(result.unread) <= size(steps.why.unread)
+      clean: result.causes.all(c, !c.related)
+      finding: result.finding
+    until: result.gone && result.serves && result.read
+    status: ${result.finding.en}
+    every: '${params.steady < duration("1m") ? duration("5s") : duration("20s")}'
+    stable: ${params.steady}
+    within: ${params.steady + duration("15m")}
+  - id: more
+    when: "!steps.again.clean"
+    finish: { outcome: handed-over, message: 'The cause is fixed, but something remains. ${steps.again.finding.en}' }
+  - id: fixed
+    finish: { outcome: done, message: 'Fixed: ${vars.fixes.map(c, c.fix.object).join(", ")}. Make the same change at its source, and check that the alert resolves.' }

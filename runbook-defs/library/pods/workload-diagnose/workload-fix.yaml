@@ -1,0 +1,57 @@
+block: workload-fix
+title: Roll a workload back, raise its memory limit or restart it, after approval
+parameters:
+  namespace: { type: name, description: Its namespace }
+  workload: { type: string, description: Its kind and name }
+  action: { type: string, description: "roll-back, raise-memory or restart" }
+  from: { type: int, description: For a rollback the revision that fails }
+  to: { type: int, description: For a rollback the revision to go back to }
+  container: { type: string, description: The container that needs more memory }
+  oldLimit: { type: string, description: Its present limit }
+  limit: { type: string, description: Its new limit }
+  all: { type: bool, description: A restart also replaces the pods that serve }
+  trial: { type: duration, min: 1s, max: 10m, description: How long a fresh pod must stay Ready }
+  downtime: { type: bool, description: Accept a rollout that leaves too few pods }
+steps:
+  - id: app
+    title: Read the workload, its pods and its releases
+    action: kubernetes.workload
+    with: { namespace: "${params.namespace}", of: "${params.workload}", toRevision: "${params.to}" }
+  - id: proof
+    when: steps.app.fault.pod != ""
+    run: workload-evidence
+    with: { namespace: "${params.namespace}", pod: "${steps.app.fault.pod}", container: "${steps.app.fault.container}" }
+  - id: checks
+    when: params.action == "roll-back"
+    run: release-checks
+    with: { images: "${steps.app.release.previousImages}", forwardOnly: "${steps.app.release.forwardOnly}" }
+  - set: { revision: 'params.action == "roll-back" ? params.from : steps.app.release.revision' }
+  - lock: workload/${params.namespace}/${params.workload}
+    steps:
+      - guards:                           # a restart keeps enough pods by itself
+          - workload-may-roll: { namespace: "${params.namespace}", workload: "${params.workload}", revision: "${vars.revision}",
+                                 downtime: '${params.downtime || params.action == "restart"}' }
+        steps:
+          - id: back
+            when: params.action == "roll-back"
+            gate: Roll ${params.workload} back from revision ${params.from} to ${params.to}? Check that the release migrated no data.
+            run: workload-roll-back
+            with: { namespace: "${params.namespace}", workload: "${params.workload}", from: "${params.from}", to: "${params.to}",
+                    trial: "${params.trial}" }
+          - id: memory
+            when: params.action == "raise-memory"
+            gate: Raise the memory limit of ${params.container} in ${params.workload} from ${params.oldLimit} to ${params.limit}, and replace its pods?
+            guards:
+              - memory-fits: { limitMi: "${int(quantity(params.limit)) / 1048576}", moreMi: 0 }
+            run: workload-set-memory
+            with: { namespace: "${params.namespace}", workload: "${params.workload}", container: "${params.container}",
+                    limit: "${params.limit}", request: "", from: "${vars.revision}", trial: "${params.trial}" }
+          - id: restart
+            when: params.action == "restart"
+            gate: 'Restart ${params.all ? "all pods" : "the failing pods"} of ${params.workload}?'
+            run: workload-restart
+            with: { namespace: "${params.namespace}", workload: "${params.workload}", all: "${params.all}",
+                    trial: "${params.trial}", downtime: "${params.downtime}" }
+      - id: settle
+        run: workload-settle
+        with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: 5s }
