@@ -47,7 +47,7 @@ cases:
     expect: { outcome: handed-over, ran: [] }
 
   - name: a known value is put back without a form
-    responders: [{ at: put, by: hanako, approve: true }, { at: put, by: taro, approve: true }]
+    responders: [{ at: fields.0/field/put, by: hanako, approve: true }, { at: fields.0/field/put, by: taro, approve: true }]
     expect:
       outcome: done
       message: "Fixed: Service/api."
@@ -57,8 +57,8 @@ cases:
   - name: a cause that stays holds the run, and an undo swaps the values
     answers: { again: { desired: 1, available: 1, causes: [{ kind: service-selector, object: Service/api, related: true }] } }
     responders:
-      - { at: put, by: hanako, approve: true }
-      - { at: put, by: taro, approve: true }
+      - { at: fields.0/field/put, by: hanako, approve: true }
+      - { at: fields.0/field/put, by: taro, approve: true }
       - { at: again, by: taro, choose: undo, reason: it did not help }
     expect:
       outcome: failed
@@ -68,12 +68,12 @@ cases:
 
   - name: errors that remain are not reported as fixed
     answers: { again: { finding: { en: It logs errors. }, causes: [{ kind: errors, object: Deployment/frontend, related: true }] } }
-    responders: [{ at: put, by: hanako, approve: true }, { at: put, by: taro, approve: true }]
+    responders: [{ at: fields.0/field/put, by: hanako, approve: true }, { at: fields.0/field/put, by: taro, approve: true }]
     expect: { outcome: handed-over, message: something remains. It logs errors. }
 
   - name: a cause that is gone by the time of the approval changes nothing
     answers: { workload-has-cause/latest: [{ causes: [{ kind: service-selector, related: true }] }, {}] }
-    responders: [{ at: put, by: hanako, approve: true }, { at: put, by: taro, approve: true }]
+    responders: [{ at: fields.0/field/put, by: hanako, approve: true }, { at: fields.0/field/put, by: taro, approve: true }]
     expect: { outcome: no-action, ran: [] }
 
   - name: a suggestion can be corrected, and the refused workload tries again
@@ -83,9 +83,9 @@ cases:
           - { kind: quota, object: ResourceQuota/budget, related: true, fix: { action: raise-quota, namespace: shop, object: ResourceQuota/budget,
               field: /spec/hard/pods, before: "2", after: "4", thenRestart: Deployment/api } }
     responders:
-      - { at: form, by: jiro, answer: { value: '"6"' } }
-      - { at: put, by: hanako, approve: true }
-      - { at: put, by: taro, approve: true }
+      - { at: fields.0/field/form, by: jiro, answer: { value: '"6"' } }
+      - { at: fields.0/field/put, by: hanako, approve: true }
+      - { at: fields.0/field/put, by: taro, approve: true }
     expect:
       outcome: done
       ran: [fields.0/field/resourceQuota, fields.0/field/wakeDeployment]
@@ -97,7 +97,7 @@ cases:
         causes:
           - { kind: config-changed, object: ConfigMap/api, related: true, fix: { action: set-field, namespace: shop, object: ConfigMap/api,
               field: /data/POOL, before: '"0"', after: '"20"', known: true, thenRestart: Deployment/api } }
-    responders: [{ at: put, by: hanako, approve: true }]
+    responders: [{ at: fields.0/field/put, by: hanako, approve: true }]
     expect: { outcome: done, ran: [fields.0/field/configMap, fields.0/field/restart/deployment] }
 
   - name: only the blamed taint is removed
@@ -105,27 +105,27 @@ cases:
       why:
         causes: [{ kind: node-tainted, object: Node/n1, related: true, fix: { action: remove-taint, object: Node/n1, field: "reserved:NoSchedule", names: [n1] } }]
       kubernetes.get: { spec: { taints: [{ key: reserved, value: batch, effect: NoSchedule }, { key: gpu, effect: PreferNoSchedule }] } }
-    responders: [{ at: admit, by: hanako, approve: true }, { at: admit, by: taro, approve: true }]
+    responders: [{ at: nodes.0/open/admit, by: hanako, approve: true }, { at: nodes.0/open/admit, by: taro, approve: true }]
     expect: { outcome: done, inputs: { nodes.0/open/admit.0/change: { field: /spec/taints, to: '[{"key":"gpu","effect":"PreferNoSchedule"}]' } } }
 
   - name: a cordoned node is uncordoned
     answers:
       why: { causes: [{ kind: node-cordoned, object: Node/n1, related: true, fix: { action: uncordon, object: Node/n1, names: [n1] } }] }
       kubernetes.get: { spec: { unschedulable: true } }
-    responders: [{ at: admit, by: hanako, approve: true }, { at: admit, by: taro, approve: true }]
+    responders: [{ at: nodes.0/open/admit, by: hanako, approve: true }, { at: nodes.0/open/admit, by: taro, approve: true }]
     expect: { outcome: done, inputs: { nodes.0/open/admit.0/change: { field: /spec/unschedulable, from: "true", to: "" } } }
 
   - name: a blamed release is rolled back
     answers:
       why: { causes: [{ kind: release, related: true, fix: { action: roll-back, namespace: shop, object: Deployment/api, fromRevision: 41, toRevision: 40 } }] }
-    responders: [{ at: back, by: hanako, approve: true }]
+    responders: [{ at: workloads.0/pods/back, by: hanako, approve: true }]
     expect: { outcome: done, inputs: { workloads.0/pods/back/deployment: { name: api, toRevision: 40 } } }
 
   - name: a release that came after the diagnosis is not rolled back
     answers:
       why: { causes: [{ kind: release, related: true, fix: { action: roll-back, namespace: shop, object: Deployment/api, fromRevision: 41, toRevision: 40 } }] }
       workload-may-roll/current: { rolls: true, release: { revision: 42 } }
-    responders: [{ at: back, by: hanako, approve: true }, { at: workloads.0/pods/back/deployment, by: taro, choose: abort, reason: a new release }]
+    responders: [{ at: workloads.0/pods/back, by: hanako, approve: true }, { at: workloads.0/pods/back, by: taro, choose: abort, reason: a new release }]
     expect: { outcome: aborted, ran: [] }
 
   - name: pods that hold an old Secret are all restarted, also under GitOps

@@ -12,6 +12,7 @@ import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.view.ObjectDifferences;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.kubernetes.PatchObject;
 import dev.tasuki.catalogue.kubernetes.SetField.Input;
 import dev.tasuki.catalogue.kubernetes.SetField.Output;
@@ -58,6 +59,11 @@ public record SetFieldHandler(KubernetesClients clients) implements ObjectHandle
           object.merge(found, patch, "");
           return new Output(true, uid);
         });
+  }
+
+  @Override
+  public ContractFacts facts(Input input, Attempt attempt) {
+    return contract().facts(new TreeMap<>(Map.of("kind", input.kind())));
   }
 
   /** By the server's dry run, since it fills in defaults and respells quantities. */
