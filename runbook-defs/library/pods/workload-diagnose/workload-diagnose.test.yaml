@@ -55,11 +55,13 @@ cases:
       inputs: { fields.0/field/service: { name: api, field: /spec/selector, from: '{"app":"api-server"}', to: '{"app":"api"}' } }
 
   - name: a cause that stays holds the run, and an undo swaps the values
+    params: { steady: 1m }
     answers: { again: { desired: 1, available: 1, causes: [{ kind: service-selector, object: Service/api, related: true }] } }
     responders:
       - { at: fields.0/field/put, by: hanako, approve: true }
       - { at: fields.0/field/put, by: taro, approve: true }
       - { at: again, by: taro, choose: undo, reason: it did not help }
+      - { at: fields.0/field/service/undo, by: taro, choose: retry }
     expect:
       outcome: failed
       ran: [fields.0/field/service]
@@ -108,12 +110,17 @@ cases:
     responders: [{ at: nodes.0/open/admit, by: hanako, approve: true }, { at: nodes.0/open/admit, by: taro, approve: true }]
     expect: { outcome: done, inputs: { nodes.0/open/admit.0/change: { field: /spec/taints, to: '[{"key":"gpu","effect":"PreferNoSchedule"}]' } } }
 
-  - name: a cordoned node is uncordoned
+  - name: a cordoned node is uncordoned, and an undo cordons it again
     answers:
       why: { causes: [{ kind: node-cordoned, object: Node/n1, related: true, fix: { action: uncordon, object: Node/n1, names: [n1] } }] }
       kubernetes.get: { spec: { unschedulable: true } }
-    responders: [{ at: nodes.0/open/admit, by: hanako, approve: true }, { at: nodes.0/open/admit, by: taro, approve: true }]
-    expect: { outcome: done, inputs: { nodes.0/open/admit.0/change: { field: /spec/unschedulable, from: "true", to: "" } } }
+      again: { error: denied }
+    responders:
+      - { at: nodes.0/open/admit, by: hanako, approve: true }
+      - { at: nodes.0/open/admit, by: taro, approve: true }
+      - { at: again, by: taro, choose: undo, reason: it did not help }
+      - { at: nodes.0/open/admit.0/change/undo, by: taro, choose: retry }
+    expect: { outcome: failed, undone: [nodes.0/open/admit.0/change], inputs: { nodes.0/open/admit.0/change: { field: /spec/unschedulable, from: "true", to: "" } } }
 
   - name: a blamed release is rolled back
     answers:
@@ -163,3 +170,166 @@ cases:
     answers:
       why: { causes: [{ kind: finalizer, related: true, fix: { action: set-field, namespace: shop, object: ConfigMap/export, field: /metadata/finalizers } }] }
     expect: { outcome: handed-over, ran: [] }
+
+  - name: an Ingress, a policy and a quota are each approved, and undone
+    answers:
+      again: { error: denied }
+      why:
+        causes:
+          - { kind: ingress, related: true, fix: { action: set-field, namespace: shop, object: Ingress/shop, known: true,
+              field: /spec/defaultBackend/service/name, before: '"old"', after: '"api"' } }
+          - { kind: network-policy, related: true, fix: { action: set-field, namespace: shop, object: NetworkPolicy/api, known: true,
+              field: /spec/ingress, before: '[]', after: '[{}]' } }
+          - { kind: quota, related: true, fix: { action: set-field, namespace: shop, object: ResourceQuota/budget, known: true,
+              field: /spec/hard/limits.memory, before: '"4Gi"', after: '', thenRestart: StatefulSet/db } }
+    responders:
+      - { at: fields.0/field/put, by: hanako, approve: true }
+      - { at: fields.0/field/put, by: taro, approve: true }
+      - { at: fields.1/field/put, by: hanako, approve: true }
+      - { at: fields.1/field/put, by: taro, approve: true }
+      - { at: fields.2/field/put, by: hanako, approve: true }
+      - { at: fields.2/field/put, by: taro, approve: true }
+      - { at: again, by: taro, choose: undo, reason: it did not help }
+      - { at: fields.2/field/resourceQuota/undo, by: taro, choose: retry }
+      - { at: fields.1/field/networkPolicy/undo, by: taro, choose: retry }
+      - { at: fields.0/field/ingress/undo, by: taro, choose: retry }
+    expect:
+      outcome: failed
+      inputs:
+        fields.2/field/resourceQuota/undo: { from: '', to: '"4Gi"' }
+        fields.1/field/networkPolicy/undo: { from: '[{}]', to: '[]' }
+        fields.0/field/ingress/undo: { from: '"api"', to: '"old"' }
+
+  - name: on request a namespace label and a Role are put back too
+    params: { protected: true }
+    answers:
+      again: { error: denied }
+      why:
+        causes:
+          - { kind: pod-security, related: true, fix: { action: set-field, object: Namespace/shop, known: true,
+              field: /metadata/labels/pod-security.kubernetes.io~1enforce, before: '"restricted"', after: '"baseline"' } }
+          - { kind: api-forbidden, related: true, fix: { action: set-field, namespace: shop, object: Role/reader, known: true,
+              field: /rules, before: '[]', after: '[{"verbs":["get"]}]', thenRestart: StatefulSet/db } }
+          - { kind: wrong-address, related: true, fix: { action: set-field, namespace: shop, object: ConfigMap/agent, known: true,
+              field: /data/HOST, before: '"old"', after: '"db"', thenRestart: DaemonSet/agent } }
+    responders:
+      - { at: fields.0/field/put, by: hanako, approve: true }
+      - { at: fields.0/field/put, by: taro, approve: true }
+      - { at: fields.1/field/put, by: hanako, approve: true }
+      - { at: fields.1/field/put, by: taro, approve: true }
+      - { at: fields.2/field/put, by: hanako, approve: true }
+      - { at: again, by: taro, choose: undo, reason: it did not help }
+      - { at: fields.1/field/role/undo, by: taro, choose: retry }
+      - { at: fields.0/field/label/undo, by: taro, choose: retry }
+    expect:
+      outcome: failed
+      inputs:
+        fields.2/field/configMap/undo: { from: '"db"', to: '"old"' }
+        fields.1/field/role/undo: { from: '[{"verbs":["get"]}]', to: '[]' }
+        fields.0/field/label/undo: { from: '"baseline"', to: '"restricted"' }
+
+  - name: replica counts are put back, and undone
+    answers:
+      again: { error: denied }
+      why:
+        causes:
+          - { kind: scaled-to-zero, related: true, fix: { action: set-field, namespace: shop, object: Deployment/api, known: true,
+              field: /spec/replicas, before: '0', after: '3' } }
+          - { kind: scaled-to-zero, related: true, fix: { action: set-field, namespace: shop, object: StatefulSet/db, known: true,
+              field: /spec/replicas, before: '0', after: '1' } }
+          - { kind: autoscaler-at-maximum, related: true, fix: { action: set-field, namespace: shop, object: HorizontalPodAutoscaler/web, known: true,
+              field: /spec/maxReplicas, before: '2', after: '9' } }
+    responders:
+      - { at: fields.0/field/put, by: hanako, approve: true }
+      - { at: fields.1/field/put, by: hanako, approve: true }
+      - { at: fields.2/field/put, by: hanako, approve: true }
+      - { at: again, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      inputs:
+        fields.2/field/horizontalPodAutoscaler/undo: { from: '9', to: '2' }
+        fields.1/field/statefulSet/undo: { from: '1', to: '0' }
+        fields.0/field/deployment/undo: { from: '3', to: '0' }
+
+  - name: each kind of workload is rolled back after its evidence is saved, and undone
+    answers:
+      again: { error: denied }
+      app: { release: { revision: 41, previous: 40, previousImages: ["111122223333.dkr.ecr.eu-west-1.amazonaws.com/shop/api:1.7"] }, fault: { pod: api-1 } }
+      ecr: {}
+      crashLog: {}
+      log: {}
+      manifest: { metadata: { uid: u1 } }
+      events: {}
+      workloads.1/pods/settle/seen: { observed: true, blocking: [{ name: db-0, uid: u2 }] }
+      why:
+        causes:
+          - { kind: release, related: true, fix: { action: roll-back, namespace: shop, object: Deployment/api, fromRevision: 41, toRevision: 40 } }
+          - { kind: release, related: true, fix: { action: roll-back, namespace: shop, object: StatefulSet/db, fromRevision: 41, toRevision: 40 } }
+          - { kind: release, related: true, fix: { action: roll-back, namespace: shop, object: DaemonSet/agent, fromRevision: 41, toRevision: 40 } }
+    responders:
+      - { at: workloads.0/pods/back, by: hanako, approve: true }
+      - { at: workloads.1/pods/back, by: hanako, approve: true }
+      - { at: workloads.1/pods/settle/unblock, by: hanako, approve: true }
+      - { at: workloads.2/pods/back, by: hanako, approve: true }
+      - { at: again, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      undone: [workloads.2/pods/back/daemonSet, workloads.1/pods/back/statefulSet, workloads.0/pods/back/deployment]
+
+  - name: each kind of workload gets more memory, and its revision back by an undo
+    answers:
+      again: { error: denied }
+      why:
+        causes:
+          - { kind: memory-limit, related: true, fix: { action: raise-memory, namespace: shop, object: Deployment/api, container: main, before: 512Mi, after: 768Mi } }
+          - { kind: memory-limit, related: true, fix: { action: raise-memory, namespace: shop, object: StatefulSet/db, container: main, before: 512Mi, after: 768Mi } }
+          - { kind: memory-limit, related: true, fix: { action: raise-memory, namespace: shop, object: DaemonSet/agent, container: main, before: 512Mi, after: 768Mi } }
+    responders:
+      - { at: workloads.0/pods/memory, by: hanako, approve: true }
+      - { at: workloads.1/pods/memory, by: hanako, approve: true }
+      - { at: workloads.2/pods/memory, by: hanako, approve: true }
+      - { at: again, by: taro, choose: undo, reason: it did not help }
+    expect:
+      outcome: failed
+      undone: [workloads.2/pods/memory/daemonSet, workloads.1/pods/memory/statefulSet, workloads.0/pods/memory/deployment]
+
+  - name: after a crash only the failing pods are restarted
+    answers:
+      why:
+        causes:
+          - { kind: crash, related: true, fix: { action: restart, namespace: shop, object: StatefulSet/db } }
+          - { kind: crash, related: true, fix: { action: restart, namespace: shop, object: DaemonSet/agent } }
+    responders:
+      - { at: workloads.0/pods/restart, by: hanako, approve: true }
+      - { at: workloads.1/pods/restart, by: hanako, approve: true }
+    expect: { outcome: done, inputs: { workloads.0/pods/restart/statefulSet: { all: false }, workloads.1/pods/restart/daemonSet: { all: false } } }
+
+  - name: a release of Argo CD goes to release-rollback
+    answers:
+      why: { causes: [{ related: true, kind: release, managedBy: { tool: argocd }, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
+    expect: { outcome: handed-over, states: { elsewhere/release: done }, ran: [] }
+
+  - name: a limit of Argo CD goes to pod-oom-eviction-recover
+    answers:
+      why: { causes: [{ related: true, kind: memory-limit, managedBy: { tool: argocd }, fix: { action: raise-memory, namespace: shop, object: Deployment/api } }] }
+    expect: { outcome: handed-over, states: { elsewhere/memory: done }, ran: [] }
+
+  - name: a node that is down goes to node-replace
+    answers:
+      why: { causes: [{ related: true, kind: node-down, object: Node/n1, fix: { action: manual } }] }
+    expect: { outcome: handed-over, states: { elsewhere/node: done }, ran: [] }
+
+  - name: a webhook is bypassed only for a while, by its own runbook
+    answers:
+      why: { causes: [{ related: true, kind: webhook, fix: { action: set-field, object: ValidatingWebhookConfiguration/rules } }] }
+    expect: { outcome: handed-over, states: { elsewhere/webhook: done }, ran: [] }
+
+  - name: a new policy goes to network-policy-restore
+    answers:
+      why: { causes: [{ related: true, kind: network-policy, fix: { action: delete, namespace: shop, object: NetworkPolicy/deny } }] }
+    expect: { outcome: handed-over, states: { elsewhere/policy: done }, ran: [] }
+
+  - name: a failed Job goes to batch-rerun
+    answers:
+      why: { causes: [{ related: true, kind: job-failed, fix: { action: rerun, namespace: shop, object: Job/bill } }] }
+    expect: { outcome: handed-over, states: { elsewhere/job: done }, ran: [] }
