@@ -25,16 +25,17 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** The responders of a scenario: jiro starts runs and fills in forms; hanako and taro approve. */
-final class OnCallResponders {
+public final class OnCallResponders {
   private final Sandbox sandbox;
   private final Set<String> taken = new TreeSet<>();
 
-  OnCallResponders(Sandbox sandbox) {
+  public OnCallResponders(Sandbox sandbox) {
     this.sandbox = sandbox;
   }
 
   /** Gives the run's id. */
-  String start(String runbook, String target, SortedMap<String, Object> parameters, String mode) {
+  public String start(
+      String runbook, String target, SortedMap<String, Object> parameters, String mode) {
     StartRequest request =
         new StartRequest(
             runbook,
@@ -52,14 +53,14 @@ final class OnCallResponders {
   }
 
   /** Empty while no worker answers. */
-  Optional<RunPage> look(String run) {
+  public Optional<RunPage> look(String run) {
     StarterApi.Answer answer = sandbox.api().get(path(run), sandbox.person(DemoPerson.HANAKO));
     return accepted(answer)
         ? Optional.of(Json.read(answer.body(), RunPage.class))
         : Optional.empty();
   }
 
-  void approve(String run, RunView.Question gate) {
+  public void approve(String run, RunView.Question gate) {
     String person =
         gate.approved().contains(DemoPerson.HANAKO) ? DemoPerson.TARO : DemoPerson.HANAKO;
     Optional<String> typed = Optional.of(gate.confirm()).filter(name -> !name.isEmpty());
@@ -98,7 +99,7 @@ final class OnCallResponders {
   }
 
   /** Whether the starter has taken the order. */
-  boolean abort(String run, boolean undo) {
+  public boolean abort(String run, boolean undo) {
     return send(
         run,
         "commands",

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.scenario;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.permission.ClusterRoles;
@@ -82,7 +83,16 @@ public final class ScenarioSandbox implements AutoCloseable {
     String number = Integer.toString(++round);
     FailureScenario scenario =
         ScenarioFiles.read(name, key -> key.equals("ROUND") ? number : servers.placeholder(key));
-    String wanted = configuration(scenario);
+    runWith(configuration(scenario.configuration()));
+    return scenario;
+  }
+
+  /** Has worker and starter run with all shipped runbooks, for runs that follow no scenario. */
+  public void startApplications() throws IOException {
+    runWith(configuration(Optional.empty()));
+  }
+
+  private void runWith(String wanted) throws IOException {
     if (!wanted.equals(running)) {
       running = "";
       sandbox.endApplications();
@@ -90,7 +100,6 @@ public final class ScenarioSandbox implements AutoCloseable {
       sandbox.startApplications();
       running = wanted;
     }
-    return scenario;
   }
 
   /** Runs what {@link #prepare} gave. */
@@ -121,7 +130,7 @@ public final class ScenarioSandbox implements AutoCloseable {
     }
   }
 
-  private String configuration(FailureScenario scenario) throws IOException {
+  private String configuration(Optional<? extends JsonNode> more) throws IOException {
     ObjectNode all = (ObjectNode) ScenarioFiles.tree("tasuki.yml", usual);
     all.remove("shipped");
     Stream.concat(
@@ -139,7 +148,9 @@ public final class ScenarioSandbox implements AutoCloseable {
     // Merges mappings, and appends to lists.
     var merging = Json.mapper().readerForUpdating(all);
     merging.readValue(ScenarioFiles.tree("tasuki.yml", ROLES + servers.configuration()));
-    merging.readValue(scenario.configuration().orElse(all.objectNode()));
+    if (more.isPresent()) {
+      merging.readValue(more.get());
+    }
     // By its first line the folder is known as a sandbox's.
     return usual.lines().findFirst().orElseThrow() + "\n" + YamlWriter.write(Json.tree(all));
   }
