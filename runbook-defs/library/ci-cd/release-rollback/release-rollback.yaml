@@ -121,7 +121,8 @@ act:
           - id: argo
             when: vars.byArgo
             run: argocd-roll-back         # needs approval, pauses auto-sync, rolls back
-            with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}", from: "${vars.from}", to: "${vars.to}" }
+            with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}", from: "${vars.from}", to: "${vars.to}",
+                    serving: "${steps.app.available}" }
           - id: back
             title: Roll the workload back
             when: "!vars.byArgo"

@@ -23,7 +23,8 @@ back.gate: >-
   ${vars.name} のリビジョン ${vars.release.revision} が失敗しています（${vars.fault.status}）。切り戻しますか？${size(vars.release.passedOver) == 0 ? "" :
   "Pod が稼働しなかったため、飛ばすリビジョン: " + vars.release.passedOver.map(r, string(r)).join(", ") + "。"}
 restart.gate: >-
-  ${vars.name} は終了コード ${vars.fault.exitCode} で失敗しており、直近のリリースでは説明できません。${params.setting == "" ? "異常な Pod だけ" : "すべての Pod "}を再起動しますか？
+  ${vars.name} は終了コード ${vars.fault.exitCode} で失敗しており、直近のリリースでは説明できません。${params.setting == "" ? "異常な Pod だけ" : "すべての Pod "}を再起動しますか？${size(vars.denied) == 0 ? "" : "読み取りを拒否された次の対象に原因がある可能性があります: " + vars.denied.join(", ") + "。tasuki permissions でロールを生成し直してください。"}
+blind.message: 原因は見つかりませんでしたが、${vars.denied.join(", ")} の読み取りを拒否されています。tasuki permissions で生成したロールを適用し、再実行してください。
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
 mended.message: ${vars.name} は正常です。切り戻しや値の復元は、デプロイ元にも反映してください。
 back.title: ワークロードを切り戻し

@@ -25,6 +25,10 @@ given:
     ready: { done: true, available: 3 }
 
 cases:
+  - name: roles of an earlier release are named, and nothing is called fine
+    answers: { why: { unread: [{ what: shop/ConfigMap, why: denied }] } }
+    responders: []
+    expect: { outcome: handed-over, ran: [], message: may not read shop/ConfigMap }
   - name: the alert names a pod
     alert: { name: KubePodCrashLooping, labels: { cluster: prod-a, namespace: shop, pod: api-1 } }
     expect: { starts: { target: prod-a, start: propose, params: { workload: Pod/api-1 } } }

@@ -41,6 +41,14 @@ preflight:
     title: Find the cause
     action: kubernetes.diagnose
     with: { namespace: "${params.namespace}", of: "${params.workload}", recent: "${params.recent}" }
+  - set:                                  # generated roles never have Secrets
+      denied: steps.why.unread.filter(u, u.why == "denied" && !u.what.contains("/Secret")).map(u, u.what)
+  - id: blind
+    when: size(steps.why.causes) == 0 && size(vars.denied) > 0
+    finish:
+      outcome: handed-over
+      message: >-
+        No cause was found, but Tasuki may not read ${vars.denied.join(", ")}. Apply the roles that "tasuki permissions" generates, and start again.
   - id: well                              # never while pods are missing
     when: size(steps.why.causes) == 0
     finish: { outcome: no-action, message: "${steps.why.finding.en}" }
@@ -121,7 +129,8 @@ act:
             when: "!vars.badRelease"
             gate: >-
               ${vars.name} fails with exit ${vars.fault.exitCode}, and no new release explains it.
-              Restart ${params.setting == "" ? "only its failing pods" : "all its pods"}?
+              Restart ${params.setting == "" ? "only its failing pods" : "all its pods"}?${size(vars.denied) == 0 ? "" :
+              " The cause may be in what Tasuki may not read: " + vars.denied.join(", ") + ". Generate its roles anew with tasuki permissions."}
             run: workload-restart
             with: { namespace: "${params.namespace}", workload: "${vars.name}", all: '${params.setting != ""}', downtime: "${params.downtime}",
                     trial: '${params.steady < duration("1m") ? params.steady : duration("1m")}' }

@@ -18,6 +18,7 @@ lower.title: 上限を元に戻す
 widen.title: オートスケーラーの上限を引き上げ
 widen.gate: ${vars.scalers[0].scales} の Pod 数の上限を ${params.percent} % 増やしますか？呼び出し先の負荷も増えます。
 narrow.title: 上限を元に戻す
+placed.status: 'ノードを待っている Pod: ${result.waiting} 個${vars.cause == "nodes" || result.made ? "" : "。新しい Pod はまだ作成されていません"}'
 placed.title: 不足していた Pod が作成され、ノードに配置されたことを確認
 why.title: 原因を診断
 parameters.workload: Pod/NAME など。空なら Namespace 全体

@@ -127,5 +127,6 @@ verify:
       waiting: size(result.items.filter(p, p.phase == "Pending" && p.nodeName == ""))
       made: result.items.exists(p, p.created >= run.started)
     until: result.waiting == 0 && (vars.cause == "nodes" || result.made)
+    status: 'pods that wait for a node: ${result.waiting}${vars.cause == "nodes" || result.made ? "" : "; no new pod has been created yet"}'
     every: 10s
     within: 25m                           # a ReplicaSet that was refused pauses for up to 17 minutes
