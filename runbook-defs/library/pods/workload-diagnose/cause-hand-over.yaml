@@ -1,8 +1,8 @@
 block: cause-hand-over
 title: Hand a cause over, with the runbook that fits it
 parameters:
-  finding: { type: text, max: 1600, description: The finding in English }
-  findingJa: { type: text, max: 1600, description: The finding in Japanese }
+  finding: { type: text, max: 3201, description: The finding in English }
+  findingJa: { type: text, max: 3201, description: The finding in Japanese }
   kind: { type: string, description: The kind of cause }
   action: { type: string, description: The proposed fix }
   namespace: { type: string, description: The namespace of the object }

@@ -17,12 +17,13 @@ parameters.only: このオブジェクト（Service/api など）にある原因
 parameters.protected: Role、Namespace のラベル、kube-system も変更する。may-change が必要で、前の 2 つには patch 権限も必要
 parameters.downtime: ロールアウト中の Pod 不足を許容する
 parameters.steady: 原因が解消した状態を保つべき時間
+aws.title: 経路上のリソースについて CloudTrail と AWS Health を確認
 why.title: 原因を診断
-nothing.message: '${steps.why.finding.ja}${params.only == "" ? "" : "次のオブジェクトに原因はありません: " + params.only + "。"}'
+nothing.message: '${vars.found.ja}${params.only == "" ? "" : "次のオブジェクトに原因はありません: " + params.only + "。"}'
 guarded.message: >-
-  ${steps.why.finding.ja}${vars.own[0].fix.object} は保護されています。手動で変更するか、may-change と RBAC で許可したうえで protected=true を指定して再実行してください。
+  ${vars.found.ja}${vars.own[0].fix.object} は保護されています。手動で変更するか、may-change と RBAC で許可したうえで protected=true を指定して再実行してください。
 finding.message: >-
-  ${steps.why.finding.ja}発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
+  ${vars.found.ja}発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
 before.evidence: 変更前の診断結果
 again.title: 原因の解消とワークロードの稼働を確認
 again.status: ${result.finding.ja}

@@ -37,6 +37,18 @@ cases:
     mode: diagnose
     expect: { outcome: done, message: Service/api selects no pod., ran: [] }
 
+  - name: what AWS says about the resources on the path is part of the finding
+    target: { name: prod-a, account: shop }
+    answers:
+      why: { aws: [{ type: rds, id: orders, usedBy: Deployment/api, error: connection refused }] }
+      aws: { causes: [orders], finding: { en: taro called RebootDBInstance on orders. } }
+    expect: { outcome: handed-over, message: RebootDBInstance, ran: [] }
+
+  - name: a cluster without an account says that AWS was not checked
+    target: { name: prod-a, account: "" }
+    answers: { why: { aws: [{ type: rds, id: orders }] } }
+    expect: { outcome: handed-over, message: AWS was not checked, ran: [] }
+
   - name: no cause is handed over and not called healthy
     answers: { why: { finding: { en: This is not an all-clear. } } }
     expect: { outcome: handed-over, message: not an all-clear, ran: [] }

@@ -52,8 +52,16 @@ preflight:
     action: kubernetes.diagnose
     with: { namespace: "${params.namespace}", of: "${params.workload}" }
   - { id: around, run: preflight }
+  - { id: aws, title: Ask CloudTrail and AWS Health about the resources on the path, when: 'target.account != "" && size(steps.why.aws) > 0',
+      action: aws.diagnose, with: { resources: "${steps.why.aws}" }, timeout: 1m, on-failure: continue }
 
 decide:
+  - set: { unchecked: 'target.account == ""
+      ? {"en": "AWS was not checked: the cluster has no account.", "ja": "クラスターにアカウントの設定がないため、AWS は確認していません。"}
+      : size(steps.why.aws) == 0 ? {"en": "No AWS resource was found on the path.", "ja": "経路上に AWS のリソースは見つかりませんでした。"}
+      : {"en": "AWS could not be checked.", "ja": "AWS は確認できませんでした。"}' }
+  - set: { found: '{"en": steps.why.finding.en + " " + steps.aws.finding.optMap(f, f.en).orValue(vars.unchecked.en),
+      "ja": steps.why.finding.ja + steps.aws.finding.optMap(f, f.ja).orValue(vars.unchecked.ja)}' }
   - set: { related: 'steps.why.causes.filter(c, c.related && params.only in ["", c.object, c.fix.object])' }
   - set:
       possible: >-
@@ -63,36 +71,30 @@ decide:
         "^(ConfigMap|Deployment|HorizontalPodAutoscaler|Ingress|Namespace|NetworkPolicy|ResourceQuota|Role|Service|StatefulSet)/"))
   - set:                                  # GitOps or an operator would revert the change
       own: vars.possible.filter(c, c.fix.action == "restart" || !(c.managedBy.tool in ["argocd", "flux", "controller"]))
-  - set:
-      fixes: vars.own.filter(c, params.protected || !c.fix.object.matches("^(Namespace|Role)/") && c.fix.namespace != "kube-system")
+  - set: { fixes: 'vars.own.filter(c, params.protected || !c.fix.object.matches("^(Namespace|Role)/") && c.fix.namespace != "kube-system")' }
   - id: nothing
     when: size(vars.related) == 0
     finish:
       outcome: handed-over
-      message: '${steps.why.finding.en}${params.only == "" ? "" : " No cause is in " + params.only + "."}'
+      message: '${vars.found.en}${params.only == "" ? "" : " No cause is in " + params.only + "."}'
   - id: guarded
     when: size(vars.fixes) == 0 && size(vars.own) > 0
     finish:
       outcome: handed-over
       message: >-
-        ${steps.why.finding.en} ${vars.own[0].fix.object} is protected. Change it manually, or allow it with may-change and RBAC and
+        ${vars.found.en} ${vars.own[0].fix.object} is protected. Change it manually, or allow it with may-change and RBAC and
         start again with protected=true.
-  - id: elsewhere                         # ends the run
-    when: size(vars.fixes) == 0
-    run: cause-hand-over
-    with: { finding: "${steps.why.finding.en}", findingJa: "${steps.why.finding.ja}", kind: "${vars.related[0].kind}",
-            action: "${vars.related[0].fix.action}", object: "${listed(vars.related[0].fix.object, vars.related[0].object)}",
-            namespace: "${listed(vars.related[0].fix.namespace, vars.related[0].namespace)}", tool: "${vars.related[0].managedBy.tool}" }
+  - { id: elsewhere, when: size(vars.fixes) == 0, run: cause-hand-over,   # ends the run
+      with: { finding: "${vars.found.en}", findingJa: "${vars.found.ja}", kind: "${vars.related[0].kind}",
+              action: "${vars.related[0].fix.action}", object: "${listed(vars.related[0].fix.object, vars.related[0].object)}",
+              namespace: "${listed(vars.related[0].fix.namespace, vars.related[0].namespace)}", tool: "${vars.related[0].managedBy.tool}" } }
   - id: finding
     when: run.mode == "diagnose"
-    finish: { outcome: done, message: '${steps.why.finding.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.' }
+    finish: { outcome: done, message: '${vars.found.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.' }
 
 protect:
-  - id: before
-    action: kubernetes.diagnose
-    with: { namespace: "${params.namespace}", of: "${params.workload}" }
-    keep: { available: result.available }
-    evidence: The diagnosis before any change
+  - { id: before, action: kubernetes.diagnose, with: { namespace: "${params.namespace}", of: "${params.workload}" },
+      keep: { available: result.available }, evidence: The diagnosis before any change }
 
 act:
   - set:                                  # fields first: new pods need them
@@ -141,8 +143,7 @@ verify:
     every: '${params.steady < duration("1m") ? duration("5s") : duration("20s")}'
     stable: ${params.steady}
     within: ${params.steady + duration("15m")}
-  - id: more
-    when: "!steps.again.clean"
-    finish: { outcome: handed-over, message: 'The cause is fixed, but something remains. ${steps.again.finding.en}' }
+  - { id: more, when: "!steps.again.clean",
+      finish: { outcome: handed-over, message: 'The cause is fixed, but something remains. ${steps.again.finding.en}' } }
   - id: fixed
     finish: { outcome: done, message: 'Fixed: ${vars.fixes.map(c, c.fix.object).join(", ")}. Make the same change at its source, and check that the alert resolves.' }

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Measures, and writes Markdown: {@code bench/run [all|compare|parked|growth|server|cluster|alert]
- * [rounds] [runs]}, {@code bench/run journal|journal-waits ROUNDS RUNS FOLDER [TEMPORAL]}, or
- * {@code bench/run year RUNS FOLDER}.
+ * [rounds] [runs]}, {@code bench/run diagnosis [rounds]}, {@code bench/run journal|journal-waits
+ * ROUNDS RUNS FOLDER [TEMPORAL]}, or {@code bench/run year RUNS FOLDER}.
  */
 public final class BenchApplication {
 
@@ -44,7 +44,7 @@ public final class BenchApplication {
       case "compare", "changes" -> compare(rounds, runs);
       case "parked" -> parked();
       case "growth" -> growth();
-      case "server", "cluster", "alert" -> onRealParts(List.of(what), rounds, runs);
+      case "server", "cluster", "alert", "diagnosis" -> onRealParts(List.of(what), rounds, runs);
       case "journal" ->
           System.out.println(
               JournalCost.table(
@@ -61,7 +61,7 @@ public final class BenchApplication {
       }
       default ->
           throw new IllegalArgumentException(
-              "\"%s\" is no measurement; expected all, compare, parked, growth, server, cluster, alert, journal, journal-waits or year"
+              "\"%s\" is no measurement; expected all, compare, parked, growth, server, cluster, alert, diagnosis, journal, journal-waits or year"
                   .formatted(what));
     }
   }
@@ -111,6 +111,9 @@ public final class BenchApplication {
       }
       if (parts.contains("cluster")) {
         System.out.println(ClusterReads.table(sandbox, rounds * 7));
+      }
+      if (parts.contains("diagnosis")) {
+        System.out.println(AlertToFinding.table(sandbox, rounds + 2));
       }
       if (parts.contains("alert")) {
         System.out.println(AlertToApprovalRequest.table(sandbox, rounds + 2));

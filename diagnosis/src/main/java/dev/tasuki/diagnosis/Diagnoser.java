@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.diagnosis.aws.AwsResources;
 import dev.tasuki.diagnosis.change.Difference;
 import dev.tasuki.diagnosis.change.Timeline;
 import dev.tasuki.diagnosis.path.PodSetting;
@@ -72,7 +73,8 @@ public final class Diagnoser {
             .map(ApiObject::key)
             .limit(50)
             .toList(),
-        cluster.snapshot().unread().stream().limit(20).toList());
+        cluster.snapshot().unread().stream().limit(20).toList(),
+        AwsResources.of(situation));
   }
 
   private List<Change> changes(List<ApiObject> services) {

@@ -23,6 +23,7 @@ import dev.tasuki.activities.aws.action.ssm.RunAutomationHandler;
 import dev.tasuki.activities.aws.action.ssm.RunCommandHandler;
 import dev.tasuki.activities.aws.action.support.SupportCaseHandler;
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.aws.diagnosis.DiagnoseAwsHandler;
 import dev.tasuki.activity.ActionHandler;
 import java.time.InstantSource;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class TypedAwsHandlers {
         new ContainPrincipalHandler(steps),
         new CutOverDatabaseHandler(steps),
         new DeactivateAccessKeyHandler(steps),
+        new DiagnoseAwsHandler(aws, clock),
         new GrowVolumeHandler(steps),
         new IsolateInstanceHandler(steps),
         new QueryAthenaHandler(steps),

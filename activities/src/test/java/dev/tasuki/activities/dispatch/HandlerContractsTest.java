@@ -38,6 +38,7 @@ class HandlerContractsTest {
     SortedMap<String, Object> example = new TreeMap<>();
     for (ContractSchema.Input input : ContractSchema.of(contract).inputs()) {
       switch (input.type()) {
+        case ValueType.Listing(ValueType.Structure _) -> example.put(input.name(), List.of());
         case ValueType.Listing list ->
             example.put(input.name(), List.of(list.of() instanceof ValueType.Int ? 1L : "one"));
         case ValueType.Mapping map -> example.put(input.name(), new TreeMap<String, Object>());

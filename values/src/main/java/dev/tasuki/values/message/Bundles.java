@@ -52,7 +52,7 @@ final class Bundles {
 
   /** Found by key only. New sentences go here. */
   private static final List<String> KEYED =
-      List.of("diagnosis", "kubeconfig", "temporal", "effects", "incidents", "steps");
+      List.of("aws-side", "diagnosis", "kubeconfig", "temporal", "effects", "incidents", "steps");
 
   private static final String WIDE = "[\\u3000-\\u30FF\\u4E00-\\u9FFF\\uFF00-\\uFF60]";
 

@@ -45,6 +45,12 @@ final class Redaction {
   private static final Pattern KEPT_ANNOTATION =
       Pattern.compile(
           "deployment\\.kubernetes\\.io/revision|kubernetes\\.io/limit-ranger|.*restarted.*|tasuki\\.dev/.*");
+
+  /** A role or a queue, which a diagnosis asks AWS about. */
+  private static final Pattern AWS_NAME =
+      Pattern.compile(
+          "(arn:aws:iam::[0-9]{12}:role|https://sqs\\.[-a-z0-9]{1,30}\\.amazonaws\\.com/[0-9]{12})/[-\\w./]{1,200}");
+
   private static final int FILE = 8 * 1024;
   private static final int MESSAGE = 1_000;
 
@@ -181,6 +187,9 @@ final class Redaction {
   }
 
   private String value(String name, String value) {
+    if (AWS_NAME.matcher(value).matches()) {
+      return value;
+    }
     Matcher url = URL.matcher(ShortText.of(value, MESSAGE));
     if (url.matches()) {
       String address = url.group(1) + url.group(2);

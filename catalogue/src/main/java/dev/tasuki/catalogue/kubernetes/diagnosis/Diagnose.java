@@ -107,12 +107,19 @@ public final class Diagnose {
               value = "What could not be read. Rules that need it did not judge.",
               example = "[ { what: shop/Role } ]")
           @Bounds(max = "20")
-          List<Unread> unread) {
+          List<Unread> unread,
+      @Describe(
+              value =
+                  "The AWS resources on the path, for `aws.diagnose`; first those that errors point at.",
+              example = "[ { type: rds, id: orders } ]")
+          @Bounds(max = "10")
+          List<AwsResource> aws) {
     public Output {
       causes = List.copyOf(causes);
       changes = List.copyOf(changes);
       checked = List.copyOf(checked);
       unread = List.copyOf(unread);
+      aws = List.copyOf(aws);
     }
   }
 }

@@ -1,0 +1,117 @@
+package dev.tasuki.activities.aws.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.activities.aws.QueuedAws;
+import dev.tasuki.activities.dispatch.Calls;
+import dev.tasuki.activities.dispatch.RecordingAttempt;
+import dev.tasuki.catalogue.aws.DiagnoseAws;
+import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Through the real SDK, with answers in the shapes of the API references. */
+class DiagnoseAwsHandlerTest {
+  private static final String NONE = "{}";
+
+  @AutoClose private final QueuedAws aws = new QueuedAws();
+  private final RecordingAttempt attempt = new RecordingAttempt(Calls.of("a", "b"));
+
+  private static AwsResource database(String id, String error) {
+    return new AwsResource(AwsResource.Type.RDS, id, "eu-west-1", "Deployment/api", error);
+  }
+
+  private DiagnoseAws.Output read(AwsResource... resources) {
+    return new DiagnoseAwsHandler(aws.calls(), attempt)
+        .read(new DiagnoseAws.Input(List.of(resources), Duration.ofHours(2)), attempt);
+  }
+
+  private String event(String name, String database, int minutesAgo, String more) {
+    String record =
+        "{'requestParameters':{'dBInstanceIdentifier':'%s'}%s}".formatted(database, more);
+    return ("{'EventName':'%s','EventSource':'rds.amazonaws.com','ReadOnly':'false',"
+            + "'Username':'taro','EventTime':%d,'CloudTrailEvent':'%s'}")
+        .formatted(
+            name,
+            attempt.instant().minusSeconds(60L * minutesAgo).getEpochSecond(),
+            record.replace("'", "\\'"));
+  }
+
+  private static String events(String... events) {
+    return "{'Events':[" + String.join(",", events) + "]}";
+  }
+
+  private static String issue(String scope, String region) {
+    return ("{'events':[{'arn':'arn:aws:health:1','service':'RDS','region':'%s','startTime':1795334000,"
+            + "'eventTypeCode':'AWS_RDS_CONNECTIVITY_ISSUE','eventScopeCode':'%s'}]}")
+        .formatted(region, scope);
+  }
+
+  @Test
+  void aChangeIsTheCauseOnlyWhereErrorsPointAndALaterOneIsOnlyListed() {
+    aws.then(200, NONE)
+        .then(
+            200,
+            events(
+                event("ModifyDBInstance", "reports", 1, ""),
+                event("AddTagsToResource", "orders", 2, ""),
+                event("DeleteDBInstance", "orders", 3, ",'errorCode':'AccessDenied'"),
+                event("StopDBInstance", "orders-old", 4, ""),
+                event("RebootDBInstance", "orders", 9, "")));
+    DiagnoseAws.Output found = read(database("orders", "refused"), database("reports", ""));
+    assertThat(found.causes()).containsExactly("orders");
+    assertThat(found.complete()).isTrue();
+    assertThat(found.finding().en())
+        .containsSubsequence("taro called RebootDBInstance on orders", "by time only", "reports")
+        .doesNotContain("AddTags", "DeleteDB", "StopDB");
+    assertThat(aws.asked()).hasSize(2);
+  }
+
+  @Test
+  void aListThatWasCutIsUnknownAndIsReadAtTwoRequestsASecond() {
+    aws.then(200, NONE);
+    for (int page = 0; page < 50; page++) {
+      aws.then(200, "{'Events':[],'NextToken':'%d'}".formatted(page));
+    }
+    Instant began = attempt.instant();
+    DiagnoseAws.Output found = read(database("orders", "refused"));
+    assertThat(found.complete()).isFalse();
+    assertThat(found.finding().en()).contains("not read to its end").doesNotContain("no recent");
+    assertThat(Duration.between(began, attempt.instant()))
+        .isEqualTo(Duration.ofMillis(500).multipliedBy(aws.asked().size() - 2L));
+  }
+
+  @Test
+  void whatCouldNotBeCheckedIsNotReportedAsNone() {
+    aws.thenError(400, "SubscriptionRequiredException", "no plan")
+        .thenError(400, "AccessDeniedException", "no right");
+    DiagnoseAws.Output found = read(database("orders", "refused"));
+    assertThat(found.complete()).isFalse();
+    assertThat(found.finding().en())
+        .contains("AWS Health could not be checked", "CloudTrail could not be checked")
+        .doesNotContain("no recent change", "no open issue");
+  }
+
+  @Test
+  void anIssueOfTheAccountCountsOnlyForTheResourcesThatItLists() {
+    aws.then(200, issue("ACCOUNT_SPECIFIC", "eu-west-1"))
+        .then(
+            200,
+            "{'entities':[{'eventArn':'arn:aws:health:1','statusCode':'IMPAIRED',"
+                + "'entityValue':'arn:aws:rds:eu-west-1:123456789012:db:orders'}]}")
+        .then(200, NONE);
+    assertThat(read(database("reports", "refused"), database("orders", "refused")).causes())
+        .containsExactly("orders");
+  }
+
+  @Test
+  void aPublicIssueCountsOnlyInItsRegion() {
+    aws.then(200, issue("PUBLIC", "us-west-2")).then(200, NONE);
+    assertThat(read(database("orders", "refused")).causes()).isEmpty();
+    aws.then(200, issue("PUBLIC", "eu-west-1")).then(200, NONE);
+    assertThat(read(database("orders", "refused")).causes()).containsExactly("orders");
+  }
+}

@@ -1,0 +1,106 @@
+package dev.tasuki.diagnosis.aws;
+
+import dev.tasuki.catalogue.aws.DiagnoseAws;
+import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.diagnosis.aws.AwsFacts.HealthEvent;
+import dev.tasuki.diagnosis.aws.AwsFacts.TrailChange;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Names an event as a cause only if errors point at its resource. Other events are listed by time,
+ * and not blamed.
+ */
+public final class AwsRules {
+  private static final int LISTED = 3;
+
+  /** Changes that cannot fail a request. */
+  private static final Pattern HARMLESS =
+      Pattern.compile(".*Tag.*|(Create|Copy|Delete)\\w*Snapshots?|AssumeRole.*|CreateGrant");
+
+  /** The lowest rank is the strongest evidence. */
+  private record Entry(AwsResource resource, Instant at, int rank, Text text) {}
+
+  private AwsRules() {}
+
+  public static DiagnoseAws.Output judge(List<AwsResource> resources, AwsFacts facts) {
+    List<Entry> entries =
+        Stream.concat(
+                facts.events().stream().map(AwsRules::entry),
+                facts.changes().stream()
+                    .filter(change -> !HARMLESS.matcher(change.operation()).matches())
+                    .map(AwsRules::entry))
+            .sorted(Comparator.comparing(Entry::at).reversed())
+            .toList();
+    List<Entry> causes = new ArrayList<>();
+    for (Entry entry : entries.stream().sorted(Comparator.comparingInt(Entry::rank)).toList()) {
+      if (!entry.resource().error().isEmpty()
+          && causes.size() < LISTED
+          && causes.stream().noneMatch(cause -> cause.resource().equals(entry.resource()))) {
+        causes.add(entry);
+      }
+    }
+    List<Text> parts = new ArrayList<>();
+    for (Entry cause : causes) {
+      AwsResource resource = cause.resource();
+      String error = ShortText.of(resource.error(), 120);
+      parts.add(Text.of("aws-side.cause", cause.text(), resource.usedBy(), error));
+    }
+    if (causes.isEmpty()) {
+      List<String> names = resources.stream().map(AwsResource::id).toList();
+      parts.add(Text.of("aws-side.no-cause", String.join(", ", ShortList.of(names, LISTED))));
+    }
+    parts.addAll(facts.trailGaps().stream().limit(2).toList());
+    parts.addAll(facts.healthGaps().stream().limit(2).toList());
+    List<Text> others =
+        entries.stream().filter(one -> !causes.contains(one)).map(Entry::text).distinct().toList();
+    if (!others.isEmpty()) {
+      parts.add(Text.of("aws-side.others", Text.join("; ", ShortList.ofTexts(others, LISTED))));
+    }
+    if (facts.trailGaps().isEmpty() && entries.stream().allMatch(one -> one.rank() != 1)) {
+      parts.add(Text.of("aws-side.no-change"));
+    }
+    if (facts.healthGaps().isEmpty() && facts.events().isEmpty()) {
+      parts.add(Text.of("aws-side.no-event"));
+    }
+    return new DiagnoseAws.Output(
+        causes.stream().map(cause -> cause.resource().id()).toList(),
+        facts.trailGaps().isEmpty() && facts.healthGaps().isEmpty(),
+        Bilingual.of(Text.join(" ", parts)));
+  }
+
+  private static Entry entry(TrailChange change) {
+    String by = change.by().isEmpty() ? "?" : change.by();
+    Text text =
+        Text.of(
+            "aws-side.change", by, change.operation(), change.resource().id(), time(change.at()));
+    return new Entry(change.resource(), change.at(), 1, text);
+  }
+
+  private static Entry entry(HealthEvent event) {
+    return event.named()
+        ? new Entry(
+            event.resource(),
+            event.since(),
+            0,
+            Text.of("aws-side.event", event.code(), event.resource().id(), time(event.since())))
+        : new Entry(
+            event.resource(),
+            event.since(),
+            2,
+            Text.of("aws-side.issue", event.code(), time(event.since())));
+  }
+
+  private static String time(Instant at) {
+    return at.truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+}
