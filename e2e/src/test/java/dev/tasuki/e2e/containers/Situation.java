@@ -8,10 +8,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** An entry of {@code situations/situations.yaml}, whose first lines explain the fields. */
+/** An entry of {@code situations.yaml}, which explains the fields, or of {@code nodes.yaml}. */
 record Situation(String name, JsonNode entry) {
   private static final Set<String> FIELDS =
       Set.of("sample", "alone", "steps", "findings", "fixes", "afterwards");
@@ -26,8 +27,8 @@ record Situation(String name, JsonNode entry) {
   }
 
   static List<Situation> all() {
-    return file("situations")
-        .propertyStream()
+    return Stream.of("situations", "nodes")
+        .flatMap(name -> file(name).propertyStream())
         .map(entry -> new Situation(entry.getKey(), entry.getValue()))
         .toList();
   }
