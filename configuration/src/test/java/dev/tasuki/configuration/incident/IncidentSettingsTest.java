@@ -24,6 +24,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -177,15 +178,19 @@ class IncidentSettingsTest {
   @Test
   void theExamplesOfTheManualAreRight() throws IOException {
     String page = Files.readString(Path.of("../docs/reference/configuration.md"));
-    String examples =
+    // Those that define members are alternatives.
+    Map<Boolean, List<String>> examples =
         Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
             .matcher(
                 page.substring(
                     page.indexOf("## On-call schedules"), page.indexOf("## Other systems")))
             .results()
             .map(found -> found.group(1))
-            .collect(Collectors.joining());
-    assertThat(good(examples).incidents().rules().triggers()).contains("essential-service");
+            .collect(Collectors.partitioningBy(example -> example.contains("people:")));
+    List<String> schedules = examples.get(true);
+    assertThat(schedules).allSatisfy(schedule -> good(schedule));
+    String all = schedules.getFirst() + String.join("", examples.get(false));
+    assertThat(good(all).incidents().rules().triggers()).contains("essential-service");
   }
 
   @Test
