@@ -12,7 +12,7 @@ parameters.within: 新しい Job にかけてよい時間
 well.message: ${params.job} は成功済みか、${steps.it.rerun} として再実行済みです。
 log.evidence: Job のログ
 ended.message: ${params.job} はまだ実行中で、遅いだけかもしれません。ハングしている場合は deleteRunning=true を指定して再実行してください。
-again.gate: '${params.job} ${steps.it.job.failure == "" ? "（実行中）を削除し、" : "の"}代わりに ${vars.cronJob} をもう一度起動しますか？最初から実行され、書き込んだものは残ります。失敗していない後続の Job: ${listed(steps.it.later, "なし")}。'
+again.gate: '${params.job} ${steps.it.job.failure == "" ? "（実行中）を削除し、" : "の"}代わりに ${vars.cronJob} をもう一度起動しますか？最初から実行され、書き込んだものは残ります。失敗していない後続の Job: ${listed(steps.it.later, "なし")}。${steps.why.causes.exists(c, c.fix.action != "rerun" && c.kind != "job-running") ? "再び失敗するおそれがあります。" + steps.why.finding.ja : ""}'
 suspend.title: 同時実行を防ぐため CronJob を一時停止
 suspend.undo: 最後に必ず再開します。
 stop.title: 止まっている Job と Pod を削除

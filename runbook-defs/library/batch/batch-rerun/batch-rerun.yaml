@@ -70,7 +70,8 @@ act:
   - id: again
     gate: >-
       Run ${vars.cronJob} once more, to replace ${params.job}${steps.it.job.failure == "" ? ", which still runs and is DELETED" : ""}?
-      It starts from the beginning, and what it writes stays. Later Jobs that have not failed: ${listed(steps.it.later, "none")}.
+      It starts from the beginning, and what it writes stays. Later Jobs that have not failed: ${listed(steps.it.later, "none")}.${
+      steps.why.causes.exists(c, c.fix.action != "rerun" && c.kind != "job-running") ? " It may fail again. " + steps.why.finding.en : ""}
     lock: cronjob/${params.namespace}/${vars.cronJob}
     steps:
       - id: suspend

@@ -21,7 +21,7 @@ parameters.steady: 正常な状態を保つべき時間
 find.title: ワークロード、Pod、リリース履歴を確認
 nothing.message: ${params.workload} は存在しないか、Evicted の Pod がありません。kubectl describe と kubectl top で確認してください。
 readable.message: >-
-  ${params.workload} を読み取れません${failure.find == "denied" ? "（アクセスが拒否されました）" : ""}。
+  ${params.workload} を読み取れません${failure.find == "denied" ? "（アクセスが拒否されました）" : "（" + failure.find + "）"}。
 proof.title: ログ、マニフェスト、イベントを保全
 usual.title: この Pod 1 個のメモリ使用量を確認（最長 7 日間）
 raise.gate: ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されています。上限を ${vars.newMi}Mi に上げ、Pod を入れ替えますか？上限と同じ値の request も同様に上げます。Argo CD 管理下では自動同期を停止し、停止したままにします。

@@ -51,7 +51,7 @@ preflight:                                # a false assert undoes and ends the r
   - id: nothing
     when: failure.find == "not-found"
     finish: { outcome: no-action, message: "${params.workload} is gone, or has no evicted pod. Check kubectl describe and kubectl top." }
-  - { id: readable, assert: steps.find.hasValue(), message: "${params.workload} cannot be read${failure.find == 'denied' ? ': access is denied' : ''}." }
+  - { id: readable, assert: steps.find.hasValue(), message: "${params.workload} cannot be read${failure.find == 'denied' ? ': access is denied' : ' (' + failure.find + ')'}." }
   - set: { app: steps.find.value(), fault: steps.find.value().fault, owner: steps.find.value().managedBy }
   - id: why
     title: Find the cause

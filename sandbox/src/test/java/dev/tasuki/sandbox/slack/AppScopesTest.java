@@ -30,6 +30,7 @@ class AppScopesTest {
             .flatMap(room -> room.getMethodCallsFromSelf().stream())
             .filter(call -> call.getTargetOwner().getName().startsWith(CLIENTS))
             .filter(call -> call.getTargetOwner().getName().endsWith("MethodsClient"))
+            .filter(call -> !call.getName().equals("setEndpointUrlPrefix"))
             .map(call -> call.getName().toLowerCase(Locale.ROOT))
             .distinct()
             .toList();

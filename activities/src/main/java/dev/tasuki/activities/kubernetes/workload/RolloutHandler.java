@@ -34,7 +34,7 @@ public record RolloutHandler(KubernetesClients clients, InstantSource clock)
     if (change.patch().isEmpty()) {
       return Prepared.inSteps(
           change.facts(),
-          change::effects,
+          () -> change.effects(),
           () -> {
             RolloutTrial.judge(fresh, trial, place.shown());
             return new Outcome<>(output(change, change.ours(), read, read), change.ours());
