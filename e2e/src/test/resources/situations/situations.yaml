@@ -344,7 +344,7 @@ volume-not-mounted:
     - deploy: {}
     - ready
     - deploy: { pod: { volumes: [{ name: data, hostPath: { path: /absent, type: Directory } }] } }
-    - shows: 'hostPath type check[^}]*\}[^}]*"count":[6-9]'
+    - shows: 'hostPath type check[^}]*\}[^}]*"count":[7-9]'
   findings: [{ says: [cannot mount a volume, /absent, roll back to revision 1] }]
   fixes: [{ says: [is healthy] }]
 

@@ -34,7 +34,7 @@ class PostMessageTest {
 
     @Override
     public void progress(Map<String, Object> progress) {
-      throw new AssertionError("posting has no progress");
+      assertThat(progress).containsOnlyKeys("sending");
     }
 
     @Override
