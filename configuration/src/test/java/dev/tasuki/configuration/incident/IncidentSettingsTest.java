@@ -187,9 +187,9 @@ class IncidentSettingsTest {
             .results()
             .map(found -> found.group(1))
             .collect(Collectors.partitioningBy(example -> example.contains("people:")));
-    List<String> schedules = examples.get(true);
+    List<String> schedules = examples.getOrDefault(true, List.of());
     assertThat(schedules).allSatisfy(schedule -> good(schedule));
-    String all = schedules.getFirst() + String.join("", examples.get(false));
+    String all = schedules.getFirst() + String.join("", examples.getOrDefault(false, List.of()));
     assertThat(good(all).incidents().rules().triggers()).contains("essential-service");
   }
 
