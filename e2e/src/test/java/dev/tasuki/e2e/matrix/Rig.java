@@ -215,7 +215,7 @@ final class Rig implements AutoCloseable {
           """
           temporal: { address: "127.0.0.1:%d", namespace: default }
           people:
-            members: { hanako: {} }
+            members: { hanako: {}, ichiro: {} }
             groups: { "@sre": [hanako] }
           policy: { gates: [{ approvers: ["@sre"], number: 1, expires: 1h, valid-for: 1h }] }
           worker: { management-port: %d%s }
