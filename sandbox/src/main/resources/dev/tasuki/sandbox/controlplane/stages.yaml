@@ -33,6 +33,10 @@ spec:
         values: [Pending]
       - key: '(.metadata.annotations["tasuki.dev/crashes"] // "never") as $at | select($at == "always" or $at == .spec.containers[0].resources.limits.memory) | $at'
         operator: DoesNotExist
+      # A pod that was given a failed pull is Pending too, and stays so.
+      - key: '.status.containerStatuses.[].state.waiting.reason'
+        operator: NotIn
+        values: [ErrImagePull, ImagePullBackOff]
   next:
     statusTemplate: |
       RECORDED pod/ready
