@@ -1,11 +1,17 @@
 package dev.tasuki.bench;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.tasuki.activities.kubernetes.access.UserKubeconfig;
 import dev.tasuki.activities.kubernetes.diagnosis.Gatherer;
+import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -28,6 +34,7 @@ import java.util.stream.IntStream;
  * finding: first alone, then among 5,000 more pods. Starter and worker are processes.
  */
 final class AlertToFinding {
+  private static final String RUNBOOK = "workload-diagnose";
   private static final String NAMESPACE = "diagnosed";
   private static final String CLAIM = "absent-claim";
   private static final int WORKLOADS = 50;
@@ -56,7 +63,13 @@ final class AlertToFinding {
   /** Starts the applications of the sandbox, and measures. */
   static String table(Sandbox sandbox, int rounds) throws IOException {
     sandbox.configure(
-        yaml -> yaml + "storms: { runs-per-hour: 100, loop-after: 20, settle: 0s }\n");
+        yaml ->
+            yaml.replace("shipped: [node-replace]", "shipped: [" + RUNBOOK + "]")
+                + "storms: { runs-per-hour: 100, loop-after: 20, settle: 0s }\n");
+    if (sandbox.kubernetes() instanceof RealCluster cluster) {
+      Library library = Library.load(List.of(), StandardCatalogue.get());
+      cluster.allow(ClusterRoles.of(requireNonNull(library.runbooks().get(RUNBOOK)).calls()));
+    }
     UserKubeconfig kubeconfig =
         new UserKubeconfig(
             Optional.of(sandbox.kubectl().orElseThrow().kubeconfig()), Optional.empty(), Map.of());
