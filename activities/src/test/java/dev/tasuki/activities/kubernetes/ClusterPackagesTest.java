@@ -62,6 +62,7 @@ class ClusterPackagesTest {
               Map.entry("aws.action.ssm", Set.of(AWS_ACTION, AWS_CALL, VIEW)),
               Map.entry("aws.action.support", Set.of(AWS_ACTION, AWS_CALL)),
               Map.entry(AWS_CALL, Set.of()),
+              Map.entry("aws.diagnosis", Set.of(AWS_CALL)),
               Map.entry("aws.generic", Set.of("aws", AWS_CALL)),
               Map.entry("aws.limit", Set.of(AWS_CALL)),
               Map.entry("aws.sdk", Set.of(AWS_CALL)),
