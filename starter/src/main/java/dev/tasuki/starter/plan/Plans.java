@@ -91,6 +91,11 @@ public final class Plans {
         runbook.allSettings());
   }
 
+  /** Whether whoever executes it types the name of its target: in production a yes is too quick. */
+  public static boolean needsTypedTarget(PlanAnswer plan) {
+    return plan.target().isPlace() && plan.target().environment().equals("production");
+  }
+
   private List<Change> changes() {
     List<Change> changes = new ArrayList<>();
     for (PlacedStep placed : Outline.of(runbook.definition()).placedSteps()) {

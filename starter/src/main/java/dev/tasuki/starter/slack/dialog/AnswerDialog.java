@@ -2,8 +2,6 @@ package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.AnswerRequest;
-import dev.tasuki.runbook.definition.Parameter;
-import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runs.view.RefusalLines;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.Block;
@@ -11,7 +9,7 @@ import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.slack.run.StepReference;
-import dev.tasuki.values.json.Json;
+import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.util.ArrayList;
@@ -20,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A form of a run, or a task by hand with its checklist. */
 record AnswerDialog(RunService service) {
@@ -42,7 +39,7 @@ record AnswerDialog(RunService service) {
                   List.of(InputElement.Option.of(visit.text("answer.tick"), "done")),
                   List.of())));
     }
-    parameters(form)
+    ParameterText.of(form, visit.language())
         .forEach(field -> blocks.add(ParameterFields.of(visit, field, Optional.empty(), false)));
     return visit.form("answer", RunButtons.ANSWER, visit.request().value(), blocks);
   }
@@ -63,7 +60,7 @@ record AnswerDialog(RunService service) {
               new AnswerRequest(
                   form.path(),
                   form.revision(),
-                  ParameterFields.read(visit, parameters(form)),
+                  ParameterFields.read(visit, ParameterText.of(form, visit.language())),
                   ticked,
                   visit.request().clickId())));
     } catch (RunbookException e) {
@@ -78,29 +75,6 @@ record AnswerDialog(RunService service) {
       }
       return new SlackReply.Mistakes(mistakes);
     }
-  }
-
-  private static List<Parameter> parameters(RunView.Form form) {
-    return form.fields().stream().map(AnswerDialog::parameter).toList();
-  }
-
-  private static Parameter parameter(RunView.Field field) {
-    List<ParameterType> types =
-        Stream.of(field.type().split(" of ", -1))
-            .map(word -> Json.convert(word, ParameterType.class))
-            .toList();
-    return new Parameter(
-        field.name(),
-        types.getFirst(),
-        types.stream().skip(1).findFirst(),
-        Optional.of(field.description()),
-        !field.required(),
-        field.preset().stream().findFirst(),
-        field.choices(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
   }
 
   private RunView view(PersonRequest visit) {

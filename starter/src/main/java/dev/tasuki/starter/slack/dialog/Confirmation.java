@@ -1,7 +1,7 @@
 package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.protocol.api.PlanAnswer;
-import dev.tasuki.record.Target;
+import dev.tasuki.starter.plan.Plans;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,6 @@ import java.util.regex.Pattern;
 record Confirmation(String plan, String typed) {
   private static final Pattern AT_END =
       Pattern.compile("(?:^|\\s)confirm:([0-9a-f]+):\\s*(\\S*)\\s*$");
-  private static final String PRODUCTION = "production";
   private static final String YES = "yes";
   private static final int DIGITS = 8;
 
@@ -40,18 +39,12 @@ record Confirmation(String plan, String typed) {
     return "confirm:" + planOf(plan) + ":";
   }
 
-  /** In production a yes is too quick: the name says that the person knows where. */
-  static boolean byName(PlanAnswer plan) {
-    Target where = plan.target();
-    return where.isPlace() && where.environment().equals(PRODUCTION);
-  }
-
   boolean isOf(PlanAnswer shown) {
     return plan.equals(planOf(shown));
   }
 
   boolean counts(PlanAnswer shown) {
-    return isOf(shown) && typed.equals(byName(shown) ? shown.target().name() : YES);
+    return isOf(shown) && typed.equals(Plans.needsTypedTarget(shown) ? shown.target().name() : YES);
   }
 
   private static String planOf(PlanAnswer plan) {

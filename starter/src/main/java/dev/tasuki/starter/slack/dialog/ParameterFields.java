@@ -8,10 +8,9 @@ import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.InputElement.Option;
+import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.problem.ErrorText;
-import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.MomentText;
-import java.math.BigDecimal;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +40,10 @@ final class ParameterFields {
   static Block of(
       PersonRequest visit, Parameter parameter, Optional<Object> given, boolean onCluster) {
     List<String> initial =
-        given.or(parameter::defaultValue).map(value -> texts(parameter, value)).orElse(List.of());
+        given
+            .or(parameter::defaultValue)
+            .map(value -> ParameterText.texts(parameter, value))
+            .orElse(List.of());
     return Block.Input.of(
             idOf(parameter.name()), parameter.name(), element(visit, parameter, initial, onCluster))
         .withHint(hint(visit, parameter))
@@ -54,15 +56,7 @@ final class ParameterFields {
     for (Parameter parameter : parameters) {
       List<String> given = visit.request().values(idOf(parameter.name()));
       if (!given.isEmpty()) {
-        values.put(
-            parameter.name(),
-            parameter.type() == ParameterType.LIST
-                ? given.stream()
-                    .flatMap(String::lines)
-                    .filter(line -> !line.isBlank())
-                    .map(line -> tidy(parameter, line))
-                    .toList()
-                : tidy(parameter, given.getFirst()));
+        values.put(parameter.name(), ParameterText.read(parameter, given));
       }
     }
     return values;
@@ -83,32 +77,11 @@ final class ParameterFields {
     return mistakes;
   }
 
-  /** Reads {@code ５分} as {@code 5m}; free text stays as it is. */
-  static String tidy(Parameter parameter, String typed) {
-    ParameterType type = itemType(parameter);
-    if (type == ParameterType.STRING || type == ParameterType.TEXT) {
-      return typed;
-    }
-    String narrow = TypedCommand.narrow(typed);
-    return type == ParameterType.DURATION
-        ? narrow
-            .replace("時間", "h")
-            .replaceAll("日間?", "d")
-            .replaceAll("分間?", "m")
-            .replaceAll("秒間?", "s")
-        : narrow;
-  }
-
-  private static ParameterType itemType(Parameter parameter) {
-    return parameter.type() == ParameterType.LIST
-        ? parameter.of().orElse(ParameterType.STRING)
-        : parameter.type();
-  }
-
   private static InputElement element(
       PersonRequest visit, Parameter parameter, List<String> initial, boolean onCluster) {
     boolean several = parameter.type() == ParameterType.LIST;
-    List<String> choices = texts(parameter, parameter.choices()).stream().distinct().toList();
+    List<String> choices =
+        ParameterText.texts(parameter, parameter.choices()).stream().distinct().toList();
     if (!choices.isEmpty()
         && choices.size() <= InputElement.MOST_OPTIONS
         && choices.stream().allMatch(Option::fits)) {
@@ -118,7 +91,7 @@ final class ParameterFields {
           initial);
     }
     Optional<String> source =
-        LoadedChoices.sourceOf(parameter.name(), itemType(parameter), onCluster);
+        LoadedChoices.sourceOf(parameter.name(), ParameterText.itemType(parameter), onCluster);
     if (source.isPresent() && initial.stream().allMatch(Option::fits)) {
       return InputElement.loading(source.get(), several, initial);
     }
@@ -167,8 +140,14 @@ final class ParameterFields {
         InputElement.of("number_input")
             .with("is_decimal_allowed", parameter.type() == ParameterType.NUMBER);
     InputElement from =
-        parameter.min().map(min -> any.with("min_value", text(parameter, min))).orElse(any);
-    return parameter.max().map(max -> from.with("max_value", text(parameter, max))).orElse(from);
+        parameter
+            .min()
+            .map(min -> any.with("min_value", ParameterText.text(parameter, min)))
+            .orElse(any);
+    return parameter
+        .max()
+        .map(max -> from.with("max_value", ParameterText.text(parameter, max)))
+        .orElse(from);
   }
 
   private static String hint(PersonRequest visit, Parameter parameter) {
@@ -178,33 +157,13 @@ final class ParameterFields {
         && Set.of(ParameterType.SECRET, ParameterType.LIST).contains(parameter.type())) {
       parts.add(visit.text("hint." + parameter.type().word()));
     }
-    parameter.min().ifPresent(min -> parts.add(visit.text("hint.min", text(parameter, min))));
-    parameter.max().ifPresent(max -> parts.add(visit.text("hint.max", text(parameter, max))));
+    parameter
+        .min()
+        .ifPresent(min -> parts.add(visit.text("hint.min", ParameterText.text(parameter, min))));
+    parameter
+        .max()
+        .ifPresent(max -> parts.add(visit.text("hint.max", ParameterText.text(parameter, max))));
     parameter.pattern().ifPresent(pattern -> parts.add(visit.text("hint.pattern", pattern)));
     return String.join(" · ", parts);
-  }
-
-  private static List<String> texts(Parameter parameter, Object value) {
-    List<?> items =
-        switch (value) {
-          case List<?> list -> list;
-          case String text when parameter.type() == ParameterType.LIST ->
-              List.of(text.split(",", -1));
-          default -> List.of(value);
-        };
-    return items.stream().map(item -> text(parameter, item)).toList();
-  }
-
-  static String text(Parameter parameter, Object value) {
-    String text =
-        value instanceof Double number
-            ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
-            : value.toString();
-    return itemType(parameter) == ParameterType.DURATION
-        ? DurationText.parse(text)
-            .filter(time -> time.toNanosPart() == 0)
-            .map(DurationText::write)
-            .orElse(text)
-        : text;
   }
 }

@@ -10,6 +10,7 @@ import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.RunMessage;
+import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class PlanWords {
                                     + SlackText.code(
                                         parameter.name()
                                             + "="
-                                            + ParameterFields.text(parameter, value),
+                                            + ParameterText.text(parameter, value),
                                         4 * LONGEST))));
     request
         .reason()

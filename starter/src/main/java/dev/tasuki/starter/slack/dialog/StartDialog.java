@@ -15,6 +15,8 @@ import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.starter.plan.Plans;
+import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -78,7 +80,7 @@ record StartDialog(
         SlackText.code(
             SlackApp.COMMAND + " " + typed.text() + " " + Confirmation.asked(plan), 2_800);
     lines.add(
-        Confirmation.byName(plan)
+        Plans.needsTypedTarget(plan)
             ? visit.text("plan.confirm.name", visit.text("kind." + plan.target().kind()), again)
             : visit.text("plan.confirm.yes", again));
     String value = Json.write(asked);
@@ -134,7 +136,7 @@ record StartDialog(
             "*" + visit.text("mode." + asked.request().mode().orElse(Mode.DRY_RUN.word())) + "*",
             Block.Button.of(visit.text("plan.edit"), StartForm.FORM, "edit")));
     blocks.addAll(Lines.sections(words(visit, plan, asked.request())));
-    if (executes(asked.request()) && Confirmation.byName(plan)) {
+    if (executes(asked.request()) && Plans.needsTypedTarget(plan)) {
       blocks.add(
           Block.Input.of(
               NAME, visit.text("plan.name", plan.target().name()), InputElement.line("")));
@@ -146,7 +148,7 @@ record StartDialog(
     Shown shown = visit.carried(Shown.class);
     if (executes(shown.request())) {
       PlanAnswer plan = service.plan(visit.person(), shown.request());
-      if (Confirmation.byName(plan)
+      if (Plans.needsTypedTarget(plan)
           && !TypedCommand.narrow(visit.request().field(NAME)).equals(plan.target().name())) {
         return visit.mistake(NAME, "plan.name.wrong", plan.target().name());
       }
@@ -221,7 +223,7 @@ record StartDialog(
     for (Parameter parameter : runbook.parameters()) {
       for (String name : parameter.names()) {
         take.apply(name)
-            .ifPresent(value -> parameters.put(name, ParameterFields.tidy(parameter, value)));
+            .ifPresent(value -> parameters.put(name, ParameterText.tidy(parameter, value)));
       }
     }
     Optional<String> incident = take.apply("run.incident").or(() -> take.apply("incident"));

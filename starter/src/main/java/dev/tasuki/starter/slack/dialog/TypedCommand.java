@@ -1,5 +1,6 @@
 package dev.tasuki.starter.slack.dialog;
 
+import dev.tasuki.starter.text.ParameterText;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -41,10 +42,6 @@ record TypedCommand(
   private static final Pattern NAMED =
       Pattern.compile("(--|—|–)?([A-Za-z][-\\w.]*)(?:=(.*))?", Pattern.DOTALL);
 
-  /** Japanese keyboards make these of a hyphen; after kana, the first one is part of the word. */
-  private static final Pattern HYPHENS =
-      Pattern.compile("(?<![^\\x00-\\x7F])[ー−‐]+(?=[A-Za-z0-9])");
-
   static TypedCommand parse(String escaped) {
     Confirmation.Split split = Confirmation.split(unescaped(escaped));
     Iterator<String> all = split(split.command()).iterator();
@@ -71,13 +68,8 @@ record TypedCommand(
     return text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
   }
 
-  /** Japanese keyboards type letters, digits and signs in full width, which no name has. */
   static String narrow(String text) {
-    StringBuilder narrow = new StringBuilder();
-    text.codePoints()
-        .map(point -> point >= '！' && point <= '～' ? point - ('！' - '!') : point)
-        .forEach(narrow::appendCodePoint);
-    return HYPHENS.matcher(narrow).replaceAll(found -> "-".repeat(found.group().length()));
+    return ParameterText.narrow(text);
   }
 
   /** The run or runbook that it is about. */

@@ -1,0 +1,113 @@
+package dev.tasuki.starter.text;
+
+import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.ParameterType;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.type.DurationText;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The values of parameters as users type and read them in forms, in Slack and in the console. */
+public final class ParameterText {
+  /** Japanese keyboards make these of a hyphen; after kana, the first one is part of the word. */
+  private static final Pattern HYPHENS =
+      Pattern.compile("(?<![^\\x00-\\x7F])[ー−‐]+(?=[A-Za-z0-9])");
+
+  private ParameterText() {}
+
+  /** The fields of a run's form. */
+  public static List<Parameter> of(RunView.Form form, Locale language) {
+    return form.fields().stream().map(field -> parameter(field, language)).toList();
+  }
+
+  /** The value of a field that is filled in; a list has an item in each line. */
+  public static Object read(Parameter parameter, List<String> given) {
+    return parameter.type() == ParameterType.LIST
+        ? given.stream()
+            .flatMap(String::lines)
+            .filter(line -> !line.isBlank())
+            .map(line -> tidy(parameter, line))
+            .toList()
+        : tidy(parameter, given.getFirst());
+  }
+
+  /** Reads {@code ５分} as {@code 5m}; free text stays as it is. */
+  public static String tidy(Parameter parameter, String typed) {
+    ParameterType type = itemType(parameter);
+    if (type == ParameterType.STRING || type == ParameterType.TEXT) {
+      return typed;
+    }
+    String narrow = narrow(typed);
+    return type == ParameterType.DURATION
+        ? narrow
+            .replace("時間", "h")
+            .replaceAll("日間?", "d")
+            .replaceAll("分間?", "m")
+            .replaceAll("秒間?", "s")
+        : narrow;
+  }
+
+  /** Japanese keyboards type letters, digits and signs in full width, which no name has. */
+  public static String narrow(String text) {
+    StringBuilder narrow = new StringBuilder();
+    text.codePoints()
+        .map(point -> point >= '！' && point <= '～' ? point - ('！' - '!') : point)
+        .forEach(narrow::appendCodePoint);
+    return HYPHENS.matcher(narrow).replaceAll(found -> "-".repeat(found.group().length()));
+  }
+
+  public static ParameterType itemType(Parameter parameter) {
+    return parameter.type() == ParameterType.LIST
+        ? parameter.of().orElse(ParameterType.STRING)
+        : parameter.type();
+  }
+
+  /** One text for each item of a list, or for the single value. */
+  public static List<String> texts(Parameter parameter, Object value) {
+    List<?> items =
+        switch (value) {
+          case List<?> list -> list;
+          case String text when parameter.type() == ParameterType.LIST ->
+              List.of(text.split(",", -1));
+          default -> List.of(value);
+        };
+    return items.stream().map(item -> text(parameter, item)).toList();
+  }
+
+  public static String text(Parameter parameter, Object value) {
+    String text =
+        value instanceof Double number
+            ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
+            : value.toString();
+    return itemType(parameter) == ParameterType.DURATION
+        ? DurationText.parse(text)
+            .filter(time -> time.toNanosPart() == 0)
+            .map(DurationText::write)
+            .orElse(text)
+        : text;
+  }
+
+  private static Parameter parameter(RunView.Field field, Locale language) {
+    List<ParameterType> types =
+        Stream.of(field.type().split(" of ", -1))
+            .map(word -> Json.convert(word, ParameterType.class))
+            .toList();
+    return new Parameter(
+        field.name(),
+        types.getFirst(),
+        types.stream().skip(1).findFirst(),
+        Optional.of(field.descriptionText().in(language)),
+        !field.required(),
+        field.preset().stream().findFirst(),
+        field.choices(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+}
