@@ -19,6 +19,7 @@ import dev.tasuki.runs.payload.PayloadStoreException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -151,11 +152,26 @@ public record EvidenceBundle(SortedMap<String, byte[]> parts) {
         .toList();
   }
 
+  /** The ids of the runs that it has entries of. */
+  public List<String> runs() {
+    return lines(ENTRIES).stream()
+        .filter(line -> !line.isEmpty())
+        .map(line -> StoredEntry.read(line).entry().run())
+        .filter(run -> !run.isEmpty())
+        .distinct()
+        .toList();
+  }
+
   /** Into a new file that only its owner can read. */
   public void write(Path file) throws IOException {
     Files.createFile(
         file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+    write(Files.newOutputStream(file));
+  }
+
+  /** As a ZIP file; the stream is closed. */
+  public void write(OutputStream out) throws IOException {
+    try (ZipOutputStream zip = new ZipOutputStream(out)) {
       for (Map.Entry<String, byte[]> part : parts.entrySet()) {
         zip.putNextEntry(new ZipEntry(part.getKey()));
         zip.write(part.getValue());

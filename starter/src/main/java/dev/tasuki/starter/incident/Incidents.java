@@ -38,6 +38,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -213,10 +214,21 @@ public final class Incidents {
    * @param all also those that were closed within 400 days
    */
   public List<IncidentView> list(Person person, boolean all) {
-    return listed(person)
-        .filter(one -> all || one.phase() != IncidentPhase.CLOSED)
-        .flatMap(one -> visible(person, one.id()).stream())
+    return views(person, one -> all || one.phase() != IncidentPhase.CLOSED).stream()
         .filter(view -> all || view.closed().isEmpty())
+        .toList();
+  }
+
+  /** The same of those that were open at some time since then. */
+  public List<IncidentView> since(Person person, Instant then) {
+    return views(
+        person, one -> one.phase() != IncidentPhase.CLOSED || !one.phaseSince().isBefore(then));
+  }
+
+  private List<IncidentView> views(Person person, Predicate<ListedIncident> wanted) {
+    return listed(person)
+        .filter(wanted)
+        .flatMap(one -> visible(person, one.id()).stream())
         .sorted(Comparator.comparing(IncidentView::opened).reversed())
         .map(view -> viewers.shown(person, view))
         .toList();

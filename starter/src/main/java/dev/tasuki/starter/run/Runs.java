@@ -316,7 +316,8 @@ public final class Runs {
     return links.of(id, "");
   }
 
-  private static boolean mayAnswer(Person person, RunView view, RunView.Question question) {
+  /** Whether the person is one of those whom this approval request still waits for. */
+  public static boolean mayAnswer(Person person, RunView view, RunView.Question question) {
     return !view.requester().name().equals(person.name())
         && question.excluded().stream().noneMatch(one -> one.person().equals(person.name()))
         && !question.approved().contains(person.name())

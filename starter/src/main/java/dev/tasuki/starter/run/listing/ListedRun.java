@@ -138,6 +138,11 @@ public record ListedRun(WorkflowExecutionMetadata run) {
     return Optional.of(people ? RunSummary.WaitsFor.PEOPLE : RunSummary.WaitsFor.OTHER);
   }
 
+  /** What users have to do, while it waits or is held. */
+  public List<Waiting> waits() {
+    return asWaiting().open();
+  }
+
   /** As one that waits or is held, with what users have to do. */
   WaitingRun asWaiting() {
     return new WaitingRun(

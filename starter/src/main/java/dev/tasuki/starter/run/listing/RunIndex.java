@@ -34,7 +34,7 @@ public final class RunIndex {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   /** Runs among which is looked for what Temporal cannot search by; open ones come first. */
-  private static final int SEARCHED = 2_000;
+  public static final int SEARCHED = 2_000;
 
   private static final Pattern HASH_BEGINNING = Pattern.compile("[0a-z2-7][a-z2-7]{2,9}");
 
@@ -81,6 +81,27 @@ public final class RunIndex {
             .sorted(Comparator.comparing(RunSummary::started).reversed())
             .toList(),
         found.size() > end);
+  }
+
+  /**
+   * Runs without their pages.
+   *
+   * @param cut whether there are more
+   */
+  public record Found(List<ListedRun> runs, boolean cut) {}
+
+  /** The first {@value #SEARCHED} runs of a filter, the open ones first. */
+  public Found all(RunFilter filter, Predicate<ListedRun> visible) {
+    List<ListedRun> found =
+        namespace.ask(
+            attributes ->
+                temporal.list(
+                    RunQuery.of(attributes).of(filter).text(),
+                    visible,
+                    SEARCHED,
+                    _ -> true,
+                    SEARCHED));
+    return new Found(found.stream().filter(filter::takes).toList(), found.size() == SEARCHED);
   }
 
   /** Which run waits for which lock, as far as workers say it in time. */
@@ -166,12 +187,18 @@ public final class RunIndex {
    * their runbooks and groups, so restricted ones are left out.
    */
   List<WaitingRun> waiting() {
+    return waitingOrHeld().stream()
+        .filter(run -> run.restrictedTo().isEmpty())
+        .map(ListedRun::asWaiting)
+        .toList();
+  }
+
+  /** The same with the restricted ones. */
+  public List<ListedRun> waitingOrHeld() {
     return Stream.of(RunState.WAITING, RunState.HELD)
         .flatMap(
             state ->
                 namespace.ask(found -> open(RunQuery.of(found).open().in(state), state)).stream())
-        .filter(run -> run.restrictedTo().isEmpty())
-        .map(ListedRun::asWaiting)
         .toList();
   }
 
