@@ -43,6 +43,7 @@
     <micronaut.version>4.10.17</micronaut.version>
     <temporal.version>1.38.0</temporal.version>
     <aws.version>2.40.2</aws.version>
+    <jte.version>3.2.1</jte.version>
     <jmespath.version>0.6.0</jmespath.version>
     <fabric8.version>7.8.0</fabric8.version>
     <slack.version>1.48.0</slack.version>
@@ -254,6 +255,11 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>gg.jte</groupId>
+        <artifactId>jte-runtime</artifactId>
+        <version>${jte.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

@@ -7,6 +7,7 @@ import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.starter.audit.StarterJournal;
 import dev.tasuki.starter.codec.WebUiOrigin;
+import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.text.BodyLimit;
 import io.micronaut.context.ApplicationContext;
@@ -105,6 +106,10 @@ public final class StarterServer implements AutoCloseable {
     properties.put("micronaut.server.max-request-size", BODY_BYTES);
     properties.put("micronaut.server.max-request-buffer-size", BODY_BYTES);
     properties.put("micronaut.server.netty.worker.threads", 2);
+    properties.put(ConsoleOn.PROPERTY, configuration.console().isPresent());
+    // Or Micronaut refuses the console's forms where a proxy passes them on to localhost.
+    properties.put(
+        "micronaut.server.cors.localhost-pass-through", configuration.console().isPresent());
     properties.put("endpoints.all.port", listen.managementPort());
     properties.put("endpoints.all.enabled", false);
     properties.put("endpoints.health.enabled", true);

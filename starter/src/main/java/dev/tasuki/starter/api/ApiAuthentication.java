@@ -103,7 +103,7 @@ public final class ApiAuthentication {
   }
 
   /** Whether nobody else on the way could read the request. */
-  static boolean keptPrivate(boolean encrypted, InetAddress peer) {
+  public static boolean keptPrivate(boolean encrypted, InetAddress peer) {
     return encrypted || peer.isLoopbackAddress();
   }
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Errors as answers. */
-final class HttpProblems {
+public final class HttpProblems {
   static final MediaType PROBLEM = MediaType.of("application/problem+json");
   private static final String RETRY_AFTER_SECONDS = "10";
 
@@ -49,7 +49,7 @@ final class HttpProblems {
                 differences));
   }
 
-  static HttpStatus status(RunbookError error) {
+  public static HttpStatus status(RunbookError error) {
     if (error == RunbookError.RUNBOOK_UNKNOWN
         || error == RunbookError.RUN_UNKNOWN
         || error == RunbookError.INCIDENT_UNKNOWN) {

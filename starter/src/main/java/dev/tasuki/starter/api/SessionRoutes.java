@@ -3,10 +3,12 @@ package dev.tasuki.starter.api;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.api.LoginIssuer;
 import dev.tasuki.protocol.api.SessionAnswer;
+import dev.tasuki.protocol.api.SignInLink;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.starter.identity.OidcLogins;
 import dev.tasuki.starter.identity.SecretComparison;
+import dev.tasuki.starter.identity.SignInLinks;
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
@@ -29,12 +31,15 @@ final class SessionRoutes {
   static final String ISSUERS = "/api/v1/issuers";
 
   private final OidcLogins logins;
+  private final SignInLinks links;
   private final Secrets secrets;
   private final Journal journal;
   private final Clock clock;
 
-  SessionRoutes(OidcLogins logins, Secrets secrets, Journal journal, Clock clock) {
+  SessionRoutes(
+      OidcLogins logins, SignInLinks links, Secrets secrets, Journal journal, Clock clock) {
     this.logins = logins;
+    this.links = links;
     this.secrets = secrets;
     this.journal = journal;
     this.clock = clock;
@@ -45,13 +50,17 @@ final class SessionRoutes {
     return logins.issuers(secrets);
   }
 
+  @Post("/api/v1/sign-in-links")
+  @Consumes(MediaType.ALL)
+  HttpResponse<SignInLink> link(HttpRequest<?> request) {
+    return HttpResponse.ok(links.make(bearer(request)))
+        .header(HttpHeaders.CACHE_CONTROL, "no-store");
+  }
+
   @Post("/api/v1/sessions")
   @Consumes(MediaType.ALL)
   HttpResponse<SessionAnswer> begin(HttpRequest<?> request) {
-    SessionAnswer session =
-        logins.begin(
-            SecretComparison.bearer(request.getHeaders().findFirst(HttpHeaders.AUTHORIZATION))
-                .orElseThrow());
+    SessionAnswer session = logins.begin(bearer(request));
     journal.keep(
         JournalEntry.of(
             "session",
@@ -60,5 +69,10 @@ final class SessionRoutes {
             "login",
             Map.of("expires", session.expires().toString())));
     return HttpResponse.ok(session).header(HttpHeaders.CACHE_CONTROL, "no-store");
+  }
+
+  private static String bearer(HttpRequest<?> request) {
+    return SecretComparison.bearer(request.getHeaders().findFirst(HttpHeaders.AUTHORIZATION))
+        .orElseThrow();
   }
 }

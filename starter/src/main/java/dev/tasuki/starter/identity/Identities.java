@@ -7,6 +7,7 @@ import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Clock;
 import java.time.LocalDate;
@@ -59,6 +60,17 @@ public final class Identities {
           Text.of("bearer-token-expired", holder.name(), holder.token().expires()));
     }
     return person(holder.name());
+  }
+
+  /** What a session of the console may rest on. Throws as {@link #byToken} does. */
+  Credential credential(String shown) {
+    String member = byToken(shown).name();
+    if (holders().stream().anyMatch(one -> SecretComparison.hasHash(shown, one.token().hash()))) {
+      String token = Json.digestOfText(Json.digestOfText(shown));
+      return new Credential(member, clock.instant(), Optional.empty(), Optional.of(token));
+    }
+    OidcLogin login = logins.login(shown).orElseThrow();
+    return new Credential(member, login.at(), Optional.of(login), Optional.empty());
   }
 
   /** The user of Temporal's Web UI, by the ID token. Throws as {@link #byToken} does. */

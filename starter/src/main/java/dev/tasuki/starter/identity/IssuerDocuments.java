@@ -19,25 +19,53 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Fetches the discovery and the keys of an OpenID provider. That is rare, so no client is kept. */
+/**
+ * Calls an OpenID provider for its discovery, keys and tokens. That is rare, so no client is kept.
+ */
 record IssuerDocuments(Outbound outbound) implements ResourceRetriever {
   private static final Duration CONNECT = Duration.ofSeconds(4);
   private static final Duration ANSWER = Duration.ofSeconds(8);
   private static final int LARGEST_BYTES = 256 * 1024;
   private static final int MOST_REDIRECTS = 3;
 
+  private interface Exchange {
+    String with(HttpClient http)
+        throws IOException, ExecutionException, InterruptedException, TimeoutException;
+  }
+
   @Override
   public Resource retrieveResource(URL first) throws IOException {
+    return new Resource(
+        exchange(http -> document(http, URI.create(first.toString()))), "application/json");
+  }
+
+  /** The answer to a form, whatever its status: a refusal says why in its body. */
+  String post(URI url, String form, Optional<String> authorization) throws IOException {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(url)
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .header("Accept", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(form));
+    authorization.ifPresent(value -> request.header("Authorization", value));
+    return exchange(http -> send(http, request).body());
+  }
+
+  private static String document(HttpClient http, URI url)
+      throws IOException, ExecutionException, InterruptedException, TimeoutException {
+    HttpResponse<String> answer = send(http, HttpRequest.newBuilder(url));
+    for (int hop = 0; hop < MOST_REDIRECTS && redirect(answer).isPresent(); hop++) {
+      answer = send(http, HttpRequest.newBuilder(redirect(answer).orElseThrow()));
+    }
+    if (answer.statusCode() != 200) {
+      throw new IOException("HTTP " + answer.statusCode());
+    }
+    return answer.body();
+  }
+
+  private String exchange(Exchange exchange) throws IOException {
     HttpClient http = outbound.http(CONNECT);
     try {
-      HttpResponse<String> answer = get(http, URI.create(first.toString()));
-      for (int hop = 0; hop < MOST_REDIRECTS && redirect(answer).isPresent(); hop++) {
-        answer = get(http, redirect(answer).orElseThrow());
-      }
-      if (answer.statusCode() != 200) {
-        throw new IOException("HTTP " + answer.statusCode());
-      }
-      return new Resource(answer.body(), "application/json");
+      return exchange.with(http);
     } catch (ExecutionException | TimeoutException | IllegalArgumentException e) {
       throw new IOException(CauseText.of(e), e);
     } catch (InterruptedException e) {
@@ -59,11 +87,10 @@ record IssuerDocuments(Outbound outbound) implements ResourceRetriever {
                 PrivateUrls.isPrivate(next) && next.getScheme().equals(answer.uri().getScheme()));
   }
 
-  private static HttpResponse<String> get(HttpClient http, URI url)
+  private static HttpResponse<String> send(HttpClient http, HttpRequest.Builder request)
       throws ExecutionException, InterruptedException, TimeoutException {
     return http.sendAsync(
-            HttpRequest.newBuilder(url).build(),
-            BodyHandlers.limiting(BodyHandlers.ofString(), LARGEST_BYTES))
+            request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), LARGEST_BYTES))
         .get(ANSWER.toMillis(), TimeUnit.MILLISECONDS);
   }
 }

@@ -97,6 +97,31 @@ public final class OidcLogins {
     return new SessionAnswer(sessions.write(new Session(login, expires)), member, expires);
   }
 
+  /** The login behind a session or an OIDC token that {@link #holder} has accepted. */
+  Optional<OidcLogin> login(String token) {
+    return sessions
+        .read(token)
+        .map(Session::login)
+        .or(() -> verified(token, false).map(VerifiedToken::login));
+  }
+
+  /**
+   * The claims of a token that this issuer's keys have signed; the caller checks whom it is for.
+   */
+  JWTClaimsSet claims(ApiSettings.Issuer issuer, SignedJWT token) {
+    return providers().stream()
+        .filter(one -> one.issuer().name().equals(issuer.name()))
+        .findFirst()
+        .orElseThrow(() -> refused(List.of(Text.of("oidc.issuer"))))
+        .verified(token, configuration.api().session());
+  }
+
+  Credential credential(VerifiedToken token) {
+    OidcLogin login = token.login();
+    return new Credential(
+        only(token, members(token)), login.at(), Optional.of(login), Optional.empty());
+  }
+
   private Optional<VerifiedToken> verified(String token, boolean ofWebUi) {
     if (!token.startsWith("ey") || !token.contains(".")) {
       return Optional.empty();

@@ -299,6 +299,17 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/SessionAnswer" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/sign-in-links:
+    post:
+      operationId: makeSignInLink
+      summary: Makes a link that signs the token's user in to the console, once, within 10 minutes
+      responses:
+        "200":
+          description: The link, which is a secret until it is used
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SignInLink" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/locks:
     get:
       operationId: listLocks
@@ -1452,3 +1463,9 @@ components:
               from: { type: string, format: date-time }
               until: { type: string, format: date-time }
         problems: { type: array, items: { type: string } }
+    SignInLink:
+      type: object
+      properties:
+        url: { type: string }
+        person: { type: string }
+        expires: { type: string, format: date-time }

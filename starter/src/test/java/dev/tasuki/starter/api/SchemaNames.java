@@ -34,6 +34,7 @@ import dev.tasuki.protocol.api.RunbookSummary;
 import dev.tasuki.protocol.api.ScheduleRequest;
 import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.SessionAnswer;
+import dev.tasuki.protocol.api.SignInLink;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
@@ -105,6 +106,7 @@ final class SchemaNames {
           entry(ReadinessReport.Obstacle.class, "Obstacle"),
           entry(LoginIssuer.class, "LoginIssuer"),
           entry(SessionAnswer.class, "SessionAnswer"),
+          entry(SignInLink.class, "SignInLink"),
           entry(RunPage.class, "RunPage"),
           entry(DecisionRequest.class, "DecisionRequest"),
           entry(AnswerRequest.class, "AnswerRequest"),

@@ -57,6 +57,7 @@ final class Bundles {
           "aws-causes",
           "aws-side",
           "capacity",
+          "console",
           "diagnosis",
           "kubeconfig",
           "temporal",

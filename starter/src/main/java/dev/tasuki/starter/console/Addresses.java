@@ -1,0 +1,27 @@
+package dev.tasuki.starter.console;
+
+import dev.tasuki.configuration.WebUi;
+import dev.tasuki.configuration.console.ConsoleLinks;
+import dev.tasuki.starter.text.MarkdownText;
+
+/** Addresses that pages link to. */
+public final class Addresses {
+  private Addresses() {}
+
+  public static String run(String id) {
+    return ConsoleLinks.runPath(id);
+  }
+
+  public static String incident(String id) {
+    return ConsoleLinks.incidentPath(id);
+  }
+
+  public static String runbook(String id) {
+    return ConsoleLinks.ROOT + "/runbooks/" + WebUi.encoded(id);
+  }
+
+  /** Whether an address that a user or an alert gave may become a link. */
+  public static boolean isWeb(String address) {
+    return MarkdownText.link(address).isPresent();
+  }
+}

@@ -1,0 +1,32 @@
+package dev.tasuki.starter.console;
+
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.view.RefusalLines;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.ErrorText;
+import java.util.List;
+
+/**
+ * What a page says first about the reader's last order.
+ *
+ * @param details such as what has changed since an approval request was shown
+ * @param code of a refusal; empty for good news
+ */
+public record Banner(String text, List<String> details, String code) {
+  public static Banner of(RunbookException refusal, Words words) {
+    List<Text> lines = RefusalLines.of(refusal.text());
+    Text first = lines.isEmpty() ? Text.EMPTY : lines.getFirst();
+    String text =
+        first.isUnkeyed()
+            ? ErrorText.of(
+                refusal.error(),
+                first.isEmpty() ? refusal.error().meaning() : first.english(),
+                words.language())
+            : words.said(first);
+    return new Banner(text, lines.stream().skip(1).map(words::said).toList(), refusal.error().id());
+  }
+
+  public boolean refuses() {
+    return !code.isEmpty();
+  }
+}

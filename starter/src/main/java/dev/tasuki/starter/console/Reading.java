@@ -1,0 +1,16 @@
+package dev.tasuki.starter.console;
+
+import dev.tasuki.problem.RunbookException;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** One part of a page: what was read, or why it is not known. The other parts are shown anyway. */
+public record Reading<T>(Optional<T> value, Optional<Banner> failure) {
+  public static <T> Reading<T> of(Words words, Supplier<T> read) {
+    try {
+      return new Reading<>(Optional.of(read.get()), Optional.empty());
+    } catch (RunbookException e) {
+      return new Reading<>(Optional.empty(), Optional.of(Banner.of(e, words)));
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package dev.tasuki.starter.console;
+
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.starter.console.form.FormValues;
+import dev.tasuki.starter.run.listing.RunFilter;
+import dev.tasuki.values.message.Sentences;
+import java.util.Optional;
+
+/**
+ * One request of a signed-in member.
+ *
+ * @param address path and query of the page, to which its forms post
+ * @param form what was posted; empty in a GET
+ */
+public record Visit(
+    Person person,
+    Words words,
+    String address,
+    FormValues query,
+    FormValues form,
+    String formToken,
+    Optional<Banner> banner) {
+
+  /** Back to the same page. */
+  public Reply back(Answer answer) {
+    return new Reply.Moved(address, Sentences.in(answer.message(), words.language()));
+  }
+
+  /** The address with one parameter of its query replaced. */
+  public String with(String name, Object value) {
+    return address.split("\\?", -1)[0] + "?" + query.with(name, value.toString()).encoded();
+  }
+
+  /** The number of the page of a list, from 1. */
+  public int page() {
+    return query.get("page").isEmpty() ? 1 : RunFilter.page(query.number("page"));
+  }
+
+  Visit saying(Banner said) {
+    return new Visit(person, words, address, query, form, formToken, Optional.of(said));
+  }
+}

@@ -1,0 +1,126 @@
+package dev.tasuki.starter.console;
+
+import dev.tasuki.incidents.model.IncidentRun;
+import dev.tasuki.incidents.text.Wording;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runs.view.LocalTimes;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.slack.run.ApprovalRequestMessage;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Texts, times and durations in the reader's language and time zone. Nothing is escaped. */
+public final class Words {
+  private final Locale language;
+  private final ZoneId zone;
+  private final Instant now;
+  private final Messages own;
+  private final Messages ofRuns;
+
+  public Words(Locale language, ZoneId zone, Instant now) {
+    this.own = Messages.of(Words.class, language);
+    this.ofRuns = Messages.of(RunState.class, language);
+    this.language = language;
+    this.zone = zone;
+    this.now = now;
+  }
+
+  public Locale language() {
+    return language;
+  }
+
+  public ZoneId zone() {
+    return zone;
+  }
+
+  public Instant now() {
+    return now;
+  }
+
+  /** A text of the console. */
+  public String text(String key, Object... arguments) {
+    return own.text(key, arguments);
+  }
+
+  /** A text that the terminal shows about runs too. */
+  public String ofRuns(String key, Object... arguments) {
+    return ofRuns.text(key, arguments);
+  }
+
+  public String said(Text text) {
+    return LocalTimes.in(text, language, zone);
+  }
+
+  /** The word of a run's state. Whoever writes to Temporal may have made one up. */
+  public String state(String word) {
+    if (word.equals(IncidentRun.STARTING) || word.equals(IncidentRun.GONE)) {
+      return text("state." + word);
+    }
+    return Stream.of(RunState.values()).anyMatch(state -> state.word().equals(word))
+        ? ofRuns("run." + word)
+        : word;
+  }
+
+  public String mode(String word) {
+    return Stream.of(Mode.values()).anyMatch(mode -> mode.word().equals(word))
+        ? text("mode." + word)
+        : word;
+  }
+
+  public String risk(String word) {
+    return ofRuns("risk." + ApprovalRequestMessage.risk(word).word());
+  }
+
+  /** Day and minute; with the year unless it is this one. */
+  public String time(Instant at) {
+    boolean thisYear = at.atZone(zone).getYear() == now.atZone(zone).getYear();
+    return format(text(thisYear ? "format.time" : "format.time.year"), at);
+  }
+
+  public String day(Instant at) {
+    return format(text("format.day"), at);
+  }
+
+  public String clock(Instant at) {
+    return format("HH:mm:ss", at);
+  }
+
+  /** As a field of the type datetime-local has it. */
+  public String local(Instant at) {
+    return format("yyyy-MM-dd'T'HH:mm", at);
+  }
+
+  public String zoneName() {
+    return DateTimeFormatter.ofPattern("z", Locale.ENGLISH).format(LocalTimes.at(now, zone));
+  }
+
+  public String ago(Instant at) {
+    Duration age = Duration.between(at, now).truncatedTo(ChronoUnit.MINUTES);
+    return age.isPositive() ? text("ago", span(age)) : text("ago.now");
+  }
+
+  /** Its two largest units. */
+  public String span(Duration span) {
+    if (span.toSeconds() < 1) {
+      return text("span.instant");
+    }
+    return new Wording(language, zone).text("plain", span);
+  }
+
+  /** Text as it is, anything else as JSON. */
+  public String value(Object value) {
+    return value instanceof String text ? text : Json.write(value);
+  }
+
+  private String format(String pattern, Instant at) {
+    return DateTimeFormatter.ofPattern(pattern, language).format(at.atZone(zone));
+  }
+}

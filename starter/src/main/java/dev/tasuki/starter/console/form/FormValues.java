@@ -1,0 +1,126 @@
+package dev.tasuki.starter.console.form;
+
+import dev.tasuki.configuration.WebUi;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The fields of a posted form or of a query. One that is missing is empty. */
+public record FormValues(SortedMap<String, String> values) {
+  public static final FormValues NONE = new FormValues(new TreeMap<>());
+
+  public FormValues {
+    values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+  }
+
+  /**
+   * Reads {@code application/x-www-form-urlencoded}.
+   *
+   * @throws RunbookException {@code USAGE_WRONG}
+   */
+  public static FormValues parse(String encoded) {
+    SortedMap<String, String> values = new TreeMap<>();
+    for (String pair : encoded.split("&", -1)) {
+      String[] parts = pair.split("=", 2);
+      if (parts.length == 2) {
+        values.putIfAbsent(decoded(parts[0]), decoded(parts[1]).replace("\r\n", "\n"));
+      }
+    }
+    return new FormValues(values);
+  }
+
+  public String get(String name) {
+    return values.getOrDefault(name, "").strip();
+  }
+
+  public Optional<String> find(String name) {
+    return Optional.of(get(name)).filter(value -> !value.isEmpty());
+  }
+
+  /** Which of a page's forms it is. */
+  public String order() {
+    return get("do");
+  }
+
+  /** The same form sent twice has the same one, and counts once. */
+  public String clickId() {
+    return "console-" + Json.digest(values).substring("sha256:".length());
+  }
+
+  public int number(String name) {
+    return read(
+        name,
+        text -> Optional.of(text).filter(it -> it.matches("[0-9]{1,9}")).map(Integer::valueOf));
+  }
+
+  /** The value of a field of the type date or datetime-local, in the reader's zone. */
+  public Optional<Instant> moment(String name, ZoneId zone) {
+    try {
+      return find(name)
+          .map(text -> text.matches("[0-9]{4}-.*") ? text : "")
+          .map(
+              text ->
+                  LocalDateTime.parse(text.contains("T") ? text : text + "T00:00")
+                      .atZone(zone)
+                      .toInstant());
+    } catch (DateTimeException e) {
+      throw wrong(name);
+    }
+  }
+
+  /** The value as the parser reads it; {@code USAGE_WRONG} if that gives none. */
+  public <T> T read(String name, Function<String, Optional<T>> parser) {
+    return parser.apply(get(name)).orElseThrow(() -> wrong(name));
+  }
+
+  public RunbookException wrong(String name) {
+    return new RunbookException(
+        RunbookError.USAGE_WRONG, Text.of("console.bad-value", Bounded.line(get(name), 60), name));
+  }
+
+  /** The fields that begin with a prefix and are not empty, by the rest of their names. */
+  public SortedMap<String, Object> below(String prefix) {
+    SortedMap<String, Object> found = new TreeMap<>();
+    values.keySet().stream()
+        .filter(name -> name.startsWith(prefix))
+        .forEach(
+            name ->
+                find(name).ifPresent(value -> found.put(name.substring(prefix.length()), value)));
+    return found;
+  }
+
+  public FormValues with(String name, String value) {
+    SortedMap<String, String> more = new TreeMap<>(values);
+    more.put(name, value);
+    return new FormValues(more);
+  }
+
+  public String encoded() {
+    return values.entrySet().stream()
+        .map(field -> WebUi.encoded(field.getKey()) + "=" + WebUi.encoded(field.getValue()))
+        .collect(Collectors.joining("&"));
+  }
+
+  private static String decoded(String text) {
+    try {
+      return URLDecoder.decode(text, StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException e) {
+      throw new RunbookException(
+          RunbookError.USAGE_WRONG, Text.of("console.bad-value", Bounded.line(text, 60), "%"));
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.tasuki.starter.console.inbox;
+
+import dev.tasuki.protocol.api.RunSummary;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The inbox.
+ *
+ * @param others whether it shows what waits for others, instead of the reader's own
+ * @param cut whether more runs wait than Temporal was asked for
+ */
+public record InboxPage(
+    boolean others, List<Item> items, int forYou, int forOthers, boolean more, boolean cut) {
+  /**
+   * A run that waits.
+   *
+   * @param kind {@code approval}, {@code form} or {@code held}; {@code answer} while it is not
+   *     known which of the first two
+   * @param risk of an approval request; otherwise empty
+   */
+  public record Item(
+      RunSummary run,
+      String kind,
+      String headline,
+      String runbook,
+      String environment,
+      String risk,
+      List<String> who,
+      Optional<String> incident,
+      Instant since) {}
+}

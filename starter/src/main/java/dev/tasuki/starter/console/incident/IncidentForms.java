@@ -1,0 +1,177 @@
+package dev.tasuki.starter.console.incident;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.incidents.model.IncidentPhase;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.model.IncidentWords;
+import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.incidents.text.Wording;
+import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.starter.console.Visit;
+import dev.tasuki.starter.console.form.ActionForm;
+import dev.tasuki.starter.console.form.Input;
+import dev.tasuki.starter.console.incident.IncidentScreen.Item;
+import dev.tasuki.values.type.MomentText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The forms of an incident's pages. They only offer: the incident judges each order.
+ *
+ * @param may whether {@code policy.may} lets the reader say anything to it
+ */
+record IncidentForms(
+    Visit visit, IncidentView incident, TasukiConfiguration.People people, boolean may) {
+  static final List<String> SEVERITIES =
+      Stream.of(IncidentSeverity.values()).map(IncidentSeverity::word).toList();
+  static final List<String> TIMES = List.of("occurred", "contained");
+
+  List<ActionForm> first() {
+    List<ActionForm> forms = new ArrayList<>();
+    if (incident.calls().stream().anyMatch(call -> meansReader(call.to()))) {
+      forms.add(form("acknowledge").primary().saying(text("acknowledge.about")));
+    }
+    if (incident.commander().isEmpty()
+        || incident.handOver().filter(offer -> meansReader(offer.to())).isPresent()) {
+      forms.add(form("take").primary().asking(note().optional()));
+    }
+    forms.add(
+        form("news")
+            .asking(note(), Input.of("checkbox", "outside", text("news.outside")).optional()));
+    List<String> phases =
+        Stream.of(IncidentPhase.values())
+            .filter(it -> it != IncidentPhase.CLOSED)
+            .map(IncidentPhase::word)
+            .toList();
+    forms.add(
+        form("phase")
+            .asking(
+                Input.radio(
+                        "phase",
+                        text("phase.label"),
+                        phases,
+                        word ->
+                            IncidentWords.phase(
+                                IncidentPhase.of(word).orElseThrow(), visit.words().language()))
+                    .holding(incident.phase().word()),
+                note().optional()));
+    return whileOpen(forms);
+  }
+
+  List<ActionForm> more() {
+    List<String> everybody =
+        Stream.concat(people.groups().keySet().stream(), people.members().keySet().stream())
+            .toList();
+    Input who = Input.select("who", text("who"), everybody, name -> name);
+    List<ActionForm> forms = new ArrayList<>();
+    forms.add(
+        form("severity")
+            .asking(
+                Input.radio("severity", text("severity.label"), SEVERITIES, word -> word)
+                    .holding(incident.severity().word()),
+                reason().optional()));
+    forms.add(form("call").asking(who, Input.line("text", text("text")).optional()));
+    forms.add(form("fact").asking(note()));
+    if (incident.commandedBy(visit.person().name())) {
+      forms.add(form("hand-over").asking(who, Input.area("text", text("situation"))));
+    }
+    forms.add(
+        form("todo")
+            .asking(
+                Input.line("text", text("todo.what")),
+                who,
+                Input.of("date", "due", text("todo.due"))));
+    forms.add(form("close").danger().asking(reason().requiredIf(incident.phase().active())));
+    return whileOpen(forms);
+  }
+
+  List<Item> open() {
+    Wording wording = new Wording(visit.words().language(), visit.words().zone());
+    List<Item> items = new ArrayList<>();
+    for (IncidentView.DutyClock clock : incident.duties()) {
+      List<ActionForm> forms =
+          Stream.of(form("reported").asking(proof()), form("waive").asking(reason()))
+              .map(form -> form.carrying("about", clock.duty().name()))
+              .toList();
+      items.add(item("duty", wording.duty(clock), clock.answered().isPresent(), forms));
+    }
+    for (IncidentView.Obstacle obstacle : incident.obstacles()) {
+      if (obstacle.cause() == IncidentView.Cause.DEBT
+          || obstacle.cause() == IncidentView.Cause.LEFTOVER) {
+        ActionForm settle = form("settle").carrying("about", obstacle.id()).asking(proof());
+        String what =
+            obstacle.text().isEmpty()
+                ? visit.words().said(IncidentWords.obstacle(obstacle))
+                : obstacle.text();
+        items.add(item(obstacle.cause().word(), what, false, List.of(settle)));
+      }
+    }
+    for (IncidentView.Prevention todo : incident.prevention()) {
+      ActionForm done =
+          form("todo-done").carrying("about", todo.number()).asking(note().optional());
+      items.add(item("todo", wording.todo(todo), todo.done().isPresent(), List.of(done)));
+    }
+    return items;
+  }
+
+  /** The signature is of the revision that the reader is shown. */
+  List<ActionForm> ofReport() {
+    List<ActionForm> forms = new ArrayList<>();
+    if (incident.closed().isPresent() && incident.missingFields().isEmpty()) {
+      forms.add(
+          form("sign")
+              .primary()
+              .saying(text("sign.about"))
+              .carrying("revision", incident.revision()));
+    }
+    IncidentView.FIELDS.stream().map(this::field).forEach(forms::add);
+    return may && incident.signature().isEmpty() ? forms : List.of();
+  }
+
+  private ActionForm field(String name) {
+    String label = text("field." + name);
+    String value = incident.fields().getOrDefault(name, "");
+    Input input =
+        TIMES.contains(name)
+            ? Input.of("datetime-local", "text", label)
+                .holding(MomentText.parse(value).map(visit.words()::local).orElse(""))
+                .withHint(visit.words().zoneName())
+            : Input.area("text", label).holding(value);
+    return ActionForm.of("field", text(value.isEmpty() ? "field.add" : "field.edit", label))
+        .carrying("about", name)
+        .asking(input);
+  }
+
+  private Item item(String kind, String what, boolean done, List<ActionForm> forms) {
+    return new Item(text("item." + kind), what, done, may && !done ? forms : List.of());
+  }
+
+  private List<ActionForm> whileOpen(List<ActionForm> forms) {
+    return may && incident.closed().isEmpty() ? forms : List.of();
+  }
+
+  private boolean meansReader(List<String> names) {
+    return names.contains(visit.person().name()) || Quorum.inAny(visit.person(), names);
+  }
+
+  private ActionForm form(String order) {
+    return ActionForm.of(order, text(order));
+  }
+
+  private Input note() {
+    return Input.area("text", text("text"));
+  }
+
+  private Input reason() {
+    return Input.area("text", visit.words().text("reason"));
+  }
+
+  private Input proof() {
+    return Input.line("text", visit.words().text("proof"));
+  }
+
+  private String text(String key, Object... arguments) {
+    return visit.words().text("incident." + key, arguments);
+  }
+}

@@ -1,0 +1,197 @@
+package dev.tasuki.starter.console.incident;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.console.ConsoleLinks;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.report.IncidentReport;
+import dev.tasuki.incidents.report.ReportText;
+import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.protocol.policy.IncidentRights;
+import dev.tasuki.record.Target;
+import dev.tasuki.starter.console.Addresses;
+import dev.tasuki.starter.console.ConsoleOn;
+import dev.tasuki.starter.console.Reply;
+import dev.tasuki.starter.console.Visit;
+import dev.tasuki.starter.console.Visits;
+import dev.tasuki.starter.console.Words;
+import dev.tasuki.starter.console.form.ActionForm;
+import dev.tasuki.starter.console.form.Input;
+import dev.tasuki.starter.incident.Incidents;
+import dev.tasuki.starter.report.ReportPdf;
+import dev.tasuki.starter.run.ConfiguredTargets;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Consumes;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.time.Duration;
+import java.util.List;
+
+/** The pages of incidents. */
+@Controller(ConsoleLinks.ROOT + "/incidents")
+@ConsoleOn
+@ExecuteOn(TaskExecutors.BLOCKING)
+final class IncidentPageRoutes {
+  private static final Duration LATELY = Duration.ofDays(30);
+
+  private final TasukiConfiguration configuration;
+  private final Visits visits;
+  private final Incidents incidents;
+  private final ConfiguredTargets targets;
+  private final IncidentRights rights;
+
+  IncidentPageRoutes(
+      TasukiConfiguration configuration,
+      Visits visits,
+      Incidents incidents,
+      ConfiguredTargets targets,
+      Allowances allowances) {
+    this.configuration = configuration;
+    this.visits = visits;
+    this.incidents = incidents;
+    this.targets = targets;
+    this.rights = new IncidentRights(allowances, new TargetLookup(configuration));
+  }
+
+  @Get
+  HttpResponse<?> list(HttpRequest<?> request) {
+    return visits.show(request, this::listing);
+  }
+
+  @Post
+  @Consumes(MediaType.ALL)
+  HttpResponse<?> open(HttpRequest<?> request, @Body byte[] body) {
+    return visits.act(
+        request,
+        body,
+        visit -> {
+          IncidentView opened =
+              incidents.open(
+                  visit.person(), IncidentOrders.opening(visit.form()), visit.form().clickId());
+          return new Reply.Moved(
+              Addresses.incident(opened.id()), visit.words().text("incident.opened", opened.id()));
+        },
+        this::listing);
+  }
+
+  @Get("/{id}")
+  HttpResponse<?> show(HttpRequest<?> request, String id) {
+    return visits.show(request, visit -> page(visit, id));
+  }
+
+  @Post("/{id}")
+  @Consumes(MediaType.ALL)
+  HttpResponse<?> act(HttpRequest<?> request, String id, @Body byte[] body) {
+    return visits.act(request, body, visit -> order(visit, id), visit -> page(visit, id));
+  }
+
+  @Get("/{id}/report")
+  HttpResponse<?> showReport(HttpRequest<?> request, String id) {
+    return visits.show(request, visit -> report(visit, id));
+  }
+
+  @Post("/{id}/report")
+  @Consumes(MediaType.ALL)
+  HttpResponse<?> actOnReport(HttpRequest<?> request, String id, @Body byte[] body) {
+    return visits.act(request, body, visit -> order(visit, id), visit -> report(visit, id));
+  }
+
+  @Get("/{id}/report.pdf")
+  HttpResponse<?> pdf(HttpRequest<?> request, String id) {
+    return visits.show(
+        request,
+        visit -> {
+          IncidentView incident = incidents.view(visit.person(), id);
+          return new Reply.Download(
+              incident.id() + ".pdf",
+              MediaType.APPLICATION_PDF,
+              ReportPdf.of(text(visit, incident), incident.id(), visit.words().language()));
+        });
+  }
+
+  private Reply order(Visit visit, String id) {
+    IncidentCommand command = IncidentOrders.command(visit.form(), visit.words().zone());
+    return visit.back(incidents.order(visit.person(), id, command, visit.form().clickId()));
+  }
+
+  private Reply listing(Visit visit) {
+    boolean all = visit.query().find("all").isPresent();
+    List<IncidentView> found =
+        all
+            ? incidents.since(visit.person(), visit.words().now().minus(LATELY))
+            : incidents.list(visit.person(), false);
+    List<ActionForm> forms =
+        rights.mayCommand(visit.person(), List.of()) ? List.of(opening(visit)) : List.of();
+    return new Reply.Screen("incidents", new IncidentScreen.Listing(found, all, forms));
+  }
+
+  private ActionForm opening(Visit visit) {
+    Words words = visit.words();
+    return ActionForm.of("open", words.text("incident.open"))
+        .primary()
+        .asking(
+            Input.line("title", words.text("incident.title")),
+            Input.radio(
+                "severity",
+                words.text("incident.severity.label"),
+                IncidentForms.SEVERITIES,
+                word -> word),
+            Input.select(
+                    "target",
+                    words.text("target"),
+                    targets.all().stream().map(Target::name).toList(),
+                    name -> name)
+                .optional(),
+            Input.line("service", words.text("incident.service")).optional(),
+            Input.select(
+                    "restricted",
+                    words.text("incident.restricted.label"),
+                    visit.person().groups(),
+                    name -> name)
+                .optional(),
+            Input.of("checkbox", "security", words.text("incident.security")).optional());
+  }
+
+  private Reply page(Visit visit, String id) {
+    IncidentForms forms = forms(visit, id);
+    return new Reply.Screen(
+        "incident",
+        new IncidentScreen(
+            forms.incident(),
+            forms.first(),
+            forms.more(),
+            forms.open(),
+            configuration.journal().isPresent()));
+  }
+
+  private Reply report(Visit visit, String id) {
+    IncidentForms forms = forms(visit, id);
+    return new Reply.Screen(
+        "report",
+        new IncidentScreen.Report(
+            forms.incident(), text(visit, forms.incident()), forms.ofReport()));
+  }
+
+  /** A report is sent on, so its times are the installation's and not the reader's. */
+  private IncidentText text(Visit visit, IncidentView incident) {
+    return ReportText.of(
+        IncidentReport.of(incident), visit.words().language(), configuration.zone());
+  }
+
+  private IncidentForms forms(Visit visit, String id) {
+    IncidentView incident = incidents.view(visit.person(), id);
+    return new IncidentForms(
+        visit,
+        incident,
+        configuration.people(),
+        rights.mayCommand(visit.person(), incident.opening().targets()));
+  }
+}

@@ -1,0 +1,174 @@
+package dev.tasuki.starter.console.run;
+
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.protocol.policy.Quorum;
+import dev.tasuki.runs.signed.BreakGlass;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.ReviewView;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.slack.run.WaitMessage;
+import dev.tasuki.starter.console.Visit;
+import dev.tasuki.starter.console.form.ActionForm;
+import dev.tasuki.starter.console.form.Input;
+import dev.tasuki.starter.console.form.ParameterInputs;
+import dev.tasuki.starter.text.ParameterText;
+import dev.tasuki.values.message.Messages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The forms of a run's page. They only offer: starter and run judge each order again. */
+record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakGlass> breakGlass) {
+  static final String TICK = "tick.";
+  static final String FIELD = "field.";
+
+  /**
+   * Each carries the revision and the digest of what is shown.
+   *
+   * @param yours whether the reader is one of its approvers
+   */
+  List<ActionForm> of(RunView.Question question, boolean yours) {
+    List<ActionForm> forms = new ArrayList<>();
+    if (yours) {
+      ActionForm approve =
+          ActionForm.of("approve", text("approve"))
+              .primary()
+              .saying(text("approve.about", run.target().name(), run.target().environment()));
+      forms.add(
+          question.confirm().isEmpty()
+              ? approve
+              : approve.asking(Input.line("confirm", text("approve.type", question.confirm()))));
+      forms.add(ActionForm.of("deny", text("deny")).danger().asking(reason()));
+    }
+    if (question.confirm().isEmpty()
+        && breakGlass.filter(it -> visit.person().groups().contains(it.group())).isPresent()) {
+      forms.add(
+          ActionForm.of("break-glass", text("glass")).saying(text("glass.about")).asking(reason()));
+    }
+    return forms.stream()
+        .filter(_ -> may(Verb.DECIDE))
+        .map(
+            form ->
+                about(form, question.gate(), question.revision())
+                    .carrying("digest", question.digest()))
+        .toList();
+  }
+
+  List<ActionForm> of(RunView.Held held) {
+    return Stream.of(WayOn.values())
+        .filter(way -> may(Verb.COMMAND) && held.ways().contains(way.word()))
+        .map(way -> about(way(held, way), held.path(), held.revision()).carrying("way", way.word()))
+        .toList();
+  }
+
+  List<ActionForm> of(RunView.Form form) {
+    if (!may(Verb.COMMAND)
+        || !(Quorum.inAny(visit.person(), form.who())
+            || form.who().contains(IncidentView.COMMANDER))) {
+      return List.of();
+    }
+    List<Input> checklist =
+        IntStream.range(0, form.checklist().size())
+            .mapToObj(at -> Input.of("checkbox", TICK + (at + 1), form.checklist().get(at)))
+            .toList();
+    return List.of(
+        about(ActionForm.of("answer", text("answer")), form.path(), form.revision())
+            .primary()
+            .asking(checklist)
+            .asking(
+                ParameterInputs.of(
+                    ParameterText.of(form, visit.words().language()), Map.of(), visit.words())));
+  }
+
+  List<ActionForm> of(ReviewView review) {
+    boolean yours =
+        review.review().isEmpty()
+            && review.gates().stream()
+                .noneMatch(gate -> gate.person().equals(visit.person().name()))
+            && review.gates().stream()
+                .anyMatch(gate -> visit.person().groups().contains(gate.review()));
+    return yours
+        ? List.of(
+            ActionForm.of("review", text("review.do"))
+                .primary()
+                .asking(Input.area("reason", text("review.note"))))
+        : List.of();
+  }
+
+  List<ActionForm> controls() {
+    List<ActionForm> forms = new ArrayList<>();
+    if (may(Verb.EXECUTE) || may(Verb.ofMode(run.mode().word()))) {
+      forms.add(
+          run.state() == RunState.PAUSED
+              ? ActionForm.of("resume", text("resume"))
+                  .saying(text("resume.about"))
+                  .asking(reason().optional())
+              : ActionForm.of("pause", text("pause")).saying(text("pause.about")).asking(reason()));
+    }
+    if (may(Verb.COMMAND)) {
+      forms.add(
+          about(abort(ActionForm.of("command", text("stop"))).asking(reason()), "", 0)
+              .carrying("way", WayOn.ABORT.word()));
+    }
+    return run.state().ended() ? List.of() : forms;
+  }
+
+  private ActionForm way(RunView.Held held, WayOn way) {
+    Messages buttons = Messages.of(WaitMessage.class, visit.words().language());
+    String key = WaitMessage.wayKey(held, way.word());
+    ActionForm form =
+        ActionForm.of("command", buttons.text("button." + key)).saying(buttons.text(key));
+    ActionForm filled =
+        switch (way) {
+          case RETRY ->
+              form.asking(held.changeable().stream().map(name -> changeable(held, name)).toList());
+          case DONE ->
+              form.asking(
+                      held.needed().stream().map(name -> Input.line(FIELD + name, name)).toList())
+                  .asking(held.proof() ? List.of(Input.line("proof", text("proof"))) : List.of());
+          case ABORT -> abort(form);
+          case SKIP, UNDO, PASS -> form;
+        };
+    return filled.asking(reason().requiredIf(way != WayOn.RETRY));
+  }
+
+  private Input changeable(RunView.Held held, String name) {
+    String now = visit.words().value(held.input().getOrDefault(name, "–"));
+    return Input.line(FIELD + name, name).optional().withHint(text("held.input", now));
+  }
+
+  /** It asks also where nothing is changed yet: the run may change something meanwhile. */
+  private ActionForm abort(ActionForm form) {
+    return form.danger()
+        .asking(
+            Input.radio(
+                "changes",
+                text("stop.changes"),
+                List.of("undo", "leave"),
+                word -> text("stop." + word)));
+  }
+
+  private ActionForm about(ActionForm form, String step, int revision) {
+    return form.carrying("run", run.firstRunId())
+        .carrying("step", step)
+        .carrying("revision", revision);
+  }
+
+  private Input reason() {
+    return Input.area("reason", text("reason"));
+  }
+
+  private boolean may(Verb verb) {
+    return allowances.may(visit.person(), verb, run.runbook(), run.target().environment());
+  }
+
+  private String text(String key, Object... arguments) {
+    return visit.words().text(key, arguments);
+  }
+}

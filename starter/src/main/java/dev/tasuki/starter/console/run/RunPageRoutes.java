@@ -1,0 +1,147 @@
+package dev.tasuki.starter.console.run;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.WebUi;
+import dev.tasuki.configuration.console.ConsoleLinks;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.view.ReviewView;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.console.Addresses;
+import dev.tasuki.starter.console.ConsoleOn;
+import dev.tasuki.starter.console.Reading;
+import dev.tasuki.starter.console.Reply;
+import dev.tasuki.starter.console.RunbookTitles;
+import dev.tasuki.starter.console.Visit;
+import dev.tasuki.starter.console.Visits;
+import dev.tasuki.starter.console.inbox.WaitingRuns;
+import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.workflows.review.ReviewWorkflow;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Consumes;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The page of a run. */
+@Controller(ConsoleLinks.ROOT + "/runs/{id}")
+@ConsoleOn
+@ExecuteOn(TaskExecutors.BLOCKING)
+final class RunPageRoutes {
+  private final TasukiConfiguration configuration;
+  private final Visits visits;
+  private final Runs runs;
+  private final TemporalRuns temporal;
+  private final Decisions decisions;
+  private final Allowances allowances;
+  private final RunOrders orders;
+  private final WaitingRuns inbox;
+  private final RunbookTitles titles;
+
+  RunPageRoutes(
+      TasukiConfiguration configuration,
+      Visits visits,
+      Runs runs,
+      TemporalRuns temporal,
+      Decisions decisions,
+      Allowances allowances,
+      RunOrders orders,
+      WaitingRuns inbox,
+      RunbookTitles titles) {
+    this.configuration = configuration;
+    this.visits = visits;
+    this.runs = runs;
+    this.temporal = temporal;
+    this.decisions = decisions;
+    this.allowances = allowances;
+    this.orders = orders;
+    this.inbox = inbox;
+    this.titles = titles;
+  }
+
+  @Get
+  HttpResponse<?> show(HttpRequest<?> request, String id) {
+    return visits.show(request, visit -> page(visit, id));
+  }
+
+  @Post
+  @Consumes(MediaType.ALL)
+  HttpResponse<?> act(HttpRequest<?> request, String id, @Body byte[] body) {
+    return visits.act(
+        request,
+        body,
+        visit -> {
+          String run = runs.find(visit.person(), id);
+          Answer answer = orders.send(visit.person(), run, visit.form());
+          inbox.changed(run);
+          return visit.back(answer);
+        },
+        visit -> page(visit, id));
+  }
+
+  private Reply page(Visit visit, String id) {
+    RunPage page = runs.page(visit.person(), runs.find(visit.person(), id));
+    RunView run = page.view();
+    RunForms forms = new RunForms(visit, run, allowances, configuration.policy().breakGlass());
+    return new Reply.Screen(
+        "run",
+        new RunScreen(
+            run,
+            page.links().temporal(),
+            temporal.known(run.id()).incident(),
+            run.questions().stream()
+                .map(
+                    it -> new RunScreen.Asked<>(it, forms.of(it, page.yours().contains(it.gate()))))
+                .toList(),
+            run.held().stream().map(it -> new RunScreen.Asked<>(it, forms.of(it))).toList(),
+            run.forms().stream().map(it -> new RunScreen.Asked<>(it, forms.of(it))).toList(),
+            review(visit, run)
+                .map(it -> new RunScreen.Asked<>(it, it.value().map(forms::of).orElse(List.of()))),
+            forms.controls(),
+            next(visit, run),
+            StepRow.of(run, visit.words().now()),
+            configuration.journal().isPresent()));
+  }
+
+  /** Only a run that has broken the glass, or has changed something unapproved, can have one. */
+  private Optional<Reading<ReviewView>> review(Visit visit, RunView run) {
+    boolean possible =
+        run.answers().stream()
+                .anyMatch(answer -> answer.what().equals(RunView.Answered.BREAK_GLASS))
+            || (configuration.policy().containFirst().isPresent() && !run.changes().isEmpty());
+    return possible && temporal.presence(ReviewWorkflow.idOf(run.id())) != Runs.Presence.NONE
+        ? Optional.of(Reading.of(visit.words(), () -> decisions.toReview(run.id())))
+        : Optional.empty();
+  }
+
+  private List<RunScreen.Next> next(Visit visit, RunView run) {
+    List<RunScreen.Next> next = new ArrayList<>();
+    String from = "?from=" + WebUi.encoded(run.id());
+    if (run.mode() != Mode.EXECUTE && run.state() == RunState.DONE) {
+      next.add(
+          new RunScreen.Next(
+              visit.words().text("next.execute"), Addresses.runbook(run.runbook()) + from));
+    }
+    for (int at = 0; at < run.proposals().size(); at++) {
+      String runbook = run.proposals().get(at).runbook();
+      next.add(
+          new RunScreen.Next(
+              titles.of(runbook, visit.words()),
+              Addresses.runbook(runbook) + from + "&proposal=" + at));
+    }
+    return next;
+  }
+}

@@ -1,0 +1,50 @@
+package dev.tasuki.starter.console.run;
+
+import dev.tasuki.runs.view.ReviewView;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.console.Reading;
+import dev.tasuki.starter.console.form.ActionForm;
+import dev.tasuki.values.json.Json;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The page of a run.
+ *
+ * @param controls what the reader may do to the run as a whole
+ * @param review of a gate that was passed without its approvals
+ * @param evidence whether there is a journal to make it from
+ */
+public record RunScreen(
+    RunView run,
+    String temporalUi,
+    Optional<String> incident,
+    List<Asked<RunView.Question>> approvals,
+    List<Asked<RunView.Held>> held,
+    List<Asked<RunView.Form>> forms,
+    Optional<Asked<Reading<ReviewView>>> review,
+    List<ActionForm> controls,
+    List<Next> next,
+    List<StepRow> steps,
+    boolean evidence) {
+
+  /** Something that the run waits for, and what the reader may do about it. */
+  public record Asked<T>(T what, List<ActionForm> actions) {}
+
+  /** A start that follows from this run. */
+  public record Next(String label, String address) {}
+
+  /** The script never swaps one of these for another without telling the reader. */
+  public String shown() {
+    return Stream.of(
+            approvals.stream()
+                .map(it -> List.of(it.what().gate(), it.what().revision(), it.what().digest())),
+            held.stream().map(it -> List.of("held", it.what().path(), it.what().revision())),
+            forms.stream().map(it -> List.of("form", it.what().path(), it.what().revision())))
+        .flatMap(keys -> keys)
+        .map(key -> Json.digest(key).substring(7, 23))
+        .collect(Collectors.joining(" "));
+  }
+}

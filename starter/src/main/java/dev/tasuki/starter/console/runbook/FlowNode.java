@@ -1,0 +1,150 @@
+package dev.tasuki.starter.console.runbook;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.runbook.plan.PlannedStep;
+import dev.tasuki.runbook.plan.PlannedStep.Kind;
+import dev.tasuki.slack.run.ApprovalRequestMessage;
+import dev.tasuki.starter.text.Bounded;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A box in the picture of a runbook. Reads that follow each other are one box.
+ *
+ * @param shape {@code read}, {@code wait}, {@code change}, {@code ask}, {@code run}, {@code end};
+ *     or with boxes inside {@code gate}, {@code loop}, {@code group}, {@code finally}, {@code fork}
+ *     and {@code branch}
+ * @param word the risk of a change, the outcome of an end; otherwise empty
+ * @param conditional whether it runs only under a condition
+ */
+public record FlowNode(
+    String shape, String label, String word, boolean conditional, List<FlowNode> inside) {
+  private static final int LONGEST = 110;
+
+  static List<FlowNode> of(List<PlannedStep> steps) {
+    List<FlowNode> nodes = new ArrayList<>();
+    for (List<PlannedStep> tree : trees(steps)) {
+      for (FlowNode node : gated(tree)) {
+        if (!(node.isRead() && !nodes.isEmpty() && nodes.getLast().isRead())) {
+          nodes.add(node);
+        }
+      }
+    }
+    return nodes;
+  }
+
+  private static List<FlowNode> gated(List<PlannedStep> tree) {
+    PlannedStep step = tree.getFirst();
+    List<FlowNode> nodes = nodes(step, tree.subList(1, tree.size()));
+    return step.gate().map(ask -> List.of(node("gate", ask, "", step, nodes))).orElse(nodes);
+  }
+
+  private static List<FlowNode> nodes(PlannedStep step, List<PlannedStep> below) {
+    String name = step.title().isEmpty() ? step.step() : step.title();
+    return switch (step.kind()) {
+      case ACTION -> Stream.concat(Stream.of(action(step, name)), of(below).stream()).toList();
+      case RUN ->
+          List.of(
+              node(
+                  "run",
+                  step.title().isEmpty() ? step.words().getFirst() : name,
+                  "",
+                  step,
+                  List.of()));
+      case ASK ->
+          List.of(
+              node(
+                  "ask", step.title().isEmpty() ? step.words().get(1) : name, "", step, List.of()));
+      case FINISH ->
+          List.of(node("end", step.words().get(1), step.words().getFirst(), step, List.of()));
+      case WAIT ->
+          List.of(
+              node(
+                  "wait",
+                  step.title().isEmpty() ? step.words().getFirst() : name,
+                  "",
+                  step,
+                  List.of()));
+      case CHOOSE, PARALLEL -> fork(step, below);
+      case LOOP -> framed("loop", step.title(), step, of(below));
+      case FINALLY -> framed("finally", "", step, of(below));
+      case PHASE, GROUP, BLOCK, CASE, OTHERWISE ->
+          step.when().isPresent() && step.gate().isEmpty()
+              ? framed("group", step.title(), step, of(below))
+              : of(below);
+      case SET, ASSERT, FIELD, CHECK, UNDO -> List.of();
+    };
+  }
+
+  private static FlowNode action(PlannedStep step, String name) {
+    String risk = step.risk().orElse(Risk.READ.word());
+    if (ApprovalRequestMessage.risk(risk).changes()) {
+      return node("change", name, risk, step, List.of());
+    }
+    return step.words().size() > 2
+        ? node("wait", name, "", step, List.of())
+        : new FlowNode("read", "", "", false, List.of());
+  }
+
+  private static List<FlowNode> fork(PlannedStep step, List<PlannedStep> below) {
+    List<FlowNode> branches = new ArrayList<>();
+    List<FlowNode> after = new ArrayList<>();
+    for (List<PlannedStep> tree : trees(below)) {
+      PlannedStep head = tree.getFirst();
+      if (head.kind() == Kind.FINALLY) {
+        after.addAll(of(tree));
+      } else {
+        String word =
+            step.kind() == Kind.PARALLEL
+                ? "parallel"
+                : head.kind() == Kind.CASE ? "case" : "otherwise";
+        branches.add(
+            new FlowNode(
+                "branch",
+                head.kind() == Kind.CASE ? cut(head.title()) : "",
+                word,
+                false,
+                of(tree)));
+      }
+    }
+    List<FlowNode> all = branches.stream().flatMap(branch -> branch.inside().stream()).toList();
+    List<FlowNode> fork =
+        all.stream().allMatch(FlowNode::isRead)
+            ? all
+            : List.of(node("fork", step.title(), "", step, branches));
+    return Stream.concat(fork.stream(), after.stream()).toList();
+  }
+
+  private static List<FlowNode> framed(
+      String shape, String label, PlannedStep step, List<FlowNode> inside) {
+    return inside.stream().allMatch(FlowNode::isRead)
+        ? inside
+        : List.of(node(shape, label, "", step, inside));
+  }
+
+  private static FlowNode node(
+      String shape, String label, String word, PlannedStep step, List<FlowNode> inside) {
+    return new FlowNode(shape, cut(label), word, step.when().isPresent(), inside);
+  }
+
+  private static String cut(String label) {
+    return Bounded.line(label, LONGEST);
+  }
+
+  /** Each step of the outermost level, followed by those inside it. */
+  private static List<List<PlannedStep>> trees(List<PlannedStep> steps) {
+    List<List<PlannedStep>> trees = new ArrayList<>();
+    for (PlannedStep step : steps) {
+      if (step.depth() <= steps.getFirst().depth()) {
+        trees.add(new ArrayList<>());
+      }
+      trees.getLast().add(step);
+    }
+    return trees;
+  }
+
+  private boolean isRead() {
+    return shape.equals("read");
+  }
+}

@@ -1,0 +1,254 @@
+package dev.tasuki.starter.console.runbook;
+
+import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.console.ConsoleLinks;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.plan.PlannedSteps;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.console.Addresses;
+import dev.tasuki.starter.console.ConsoleOn;
+import dev.tasuki.starter.console.Reply;
+import dev.tasuki.starter.console.RunbookTitles;
+import dev.tasuki.starter.console.Visit;
+import dev.tasuki.starter.console.Visits;
+import dev.tasuki.starter.console.Words;
+import dev.tasuki.starter.console.form.ActionForm;
+import dev.tasuki.starter.console.form.FormValues;
+import dev.tasuki.starter.console.form.Input;
+import dev.tasuki.starter.console.form.ParameterInputs;
+import dev.tasuki.starter.library.Runbooks;
+import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.plan.Plans;
+import dev.tasuki.starter.run.Runs;
+import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.starter.text.ParameterText;
+import dev.tasuki.values.message.Text;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Consumes;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** From a runbook's form to its plan, and from the confirmed plan to the run. */
+@Controller(ConsoleLinks.ROOT + "/runbooks/{id}")
+@ConsoleOn
+@ExecuteOn(TaskExecutors.BLOCKING)
+final class StartRoutes {
+  private static final Pattern EXPRESSION =
+      Pattern.compile("\\$\\{(?:\\s*params\\.(\\w+)\\s*|(?:[^{}]|\\{[^{}]*})*+)}");
+
+  private final TasukiConfiguration configuration;
+  private final Visits visits;
+  private final Runbooks runbooks;
+  private final RunbookTitles titles;
+  private final Runs runs;
+  private final TemporalRuns temporal;
+
+  StartRoutes(
+      TasukiConfiguration configuration,
+      Visits visits,
+      Runbooks runbooks,
+      RunbookTitles titles,
+      Runs runs,
+      TemporalRuns temporal) {
+    this.configuration = configuration;
+    this.visits = visits;
+    this.runbooks = runbooks;
+    this.titles = titles;
+    this.runs = runs;
+    this.temporal = temporal;
+  }
+
+  @Get
+  HttpResponse<?> show(HttpRequest<?> request, String id) {
+    return visits.show(request, visit -> form(visit, id, offered(visit, id)));
+  }
+
+  @Post
+  @Consumes(MediaType.ALL)
+  HttpResponse<?> act(HttpRequest<?> request, String id, @Body byte[] body) {
+    return visits.act(
+        request,
+        body,
+        visit ->
+            switch (visit.form().order()) {
+              case "plan" -> plan(visit, id);
+              case "edit" -> form(visit, id, typed(visit, id));
+              case "start" -> start(visit, id);
+              default -> throw visit.form().wrong("do");
+            },
+        visit ->
+            visit.form().order().equals("start")
+                ? plan(visit, id)
+                : form(visit, id, typed(visit, id)));
+  }
+
+  private Reply form(Visit visit, String id, StartRequest given) {
+    Words words = visit.words();
+    StartableRunbook startable = runbooks.get(id);
+    RunbookDefinition runbook = titles.definition(startable, words);
+    List<String> places = places(runbook.target());
+    List<String> modes = Stream.of(Mode.values()).map(Mode::word).toList();
+    Input target =
+        Input.select("target", words.text("target"), places, name -> name)
+            .holding(given.target().orElse(places.size() == 1 ? places.getFirst() : ""));
+    ActionForm form =
+        ActionForm.of("plan", words.text("plan.show"))
+            .primary()
+            .asking(runbook.target() == TargetKind.NONE ? List.of() : List.of(target))
+            .asking(
+                ParameterInputs.of(
+                    runbook.parameters(), startable.renamed(given.parameters()), words))
+            .asking(
+                Input.radio(
+                        "mode",
+                        words.text("mode"),
+                        modes,
+                        word -> words.text("mode." + word + ".about"))
+                    .holding(given.mode().orElse(Mode.DRY_RUN.word())),
+                Input.line("reason", words.text("reason"))
+                    .optional()
+                    .holding(given.reason().orElse("")),
+                Input.line("incident", words.text("incident"))
+                    .optional()
+                    .holding(given.incident().orElse("")));
+    PinnedRunbook pinned =
+        startable
+            .source()
+            .map(it -> it.pin(words.language().getLanguage()))
+            .orElseGet(startable::pin);
+    return new Reply.Screen(
+        "runbook",
+        new RunbookScreen(
+            runbook,
+            startable.risk(),
+            FlowNode.of(PlannedSteps.of(pinned, StartRoutes::shown)),
+            form));
+  }
+
+  private Reply plan(Visit visit, String id) {
+    Words words = visit.words();
+    StartRequest request = typed(visit, id);
+    PlanAnswer plan = runs.plan(visit.person(), request);
+    ActionForm start =
+        carrying(
+                ActionForm.of("start", words.text("plan.start." + request.mode().orElseThrow())),
+                visit.form())
+            .primary()
+            .carrying("definition", plan.definitionDigest());
+    return new Reply.Screen(
+        "plan",
+        new RunbookScreen.Plan(
+            titles.of(id, words),
+            plan,
+            request,
+            needsTyping(request, plan)
+                ? start.asking(Input.line("confirm", words.text("plan.type", plan.target().name())))
+                : start,
+            carrying(ActionForm.of("edit", words.text("plan.edit")), visit.form())));
+  }
+
+  private Reply start(Visit visit, String id) {
+    StartRequest typed = typed(visit, id);
+    StartRequest request = typed.confirmed(typed.target(), visit.form().get("definition"));
+    PlanAnswer plan = runs.plan(visit.person(), request);
+    if (needsTyping(request, plan)
+        && !ParameterText.narrow(visit.form().get("confirm")).equals(plan.target().name())) {
+      throw new RunbookException(
+          RunbookError.CONFIRMATION_MISSING, Text.of("console.type-target", plan.target().name()));
+    }
+    StartAnswer answer = runs.start(visit.person(), request, Optional.of(visit.form().clickId()));
+    return new Reply.Moved(
+        Addresses.run(answer.id()),
+        visit.words().text(answer.joined() ? "plan.joined" : "plan.started"));
+  }
+
+  private static boolean needsTyping(StartRequest request, PlanAnswer plan) {
+    return request.mode().equals(Optional.of(Mode.EXECUTE.word())) && Plans.needsTypedTarget(plan);
+  }
+
+  /** With all that was filled in. */
+  private static ActionForm carrying(ActionForm form, FormValues filled) {
+    ActionForm whole = form;
+    for (String name : filled.values().keySet()) {
+      if (!Set.of("do", "token", "click", "definition", "confirm").contains(name)) {
+        whole = whole.carrying(name, filled.get(name));
+      }
+    }
+    return whole;
+  }
+
+  private StartRequest typed(Visit visit, String id) {
+    FormValues form = visit.form();
+    return new StartRequest(
+        id,
+        form.find("target"),
+        ParameterInputs.read(runbooks.get(id).definition().parameters(), form),
+        Optional.of(form.get("mode")),
+        form.find("reason"),
+        Optional.empty(),
+        form.find("incident"),
+        Optional.empty());
+  }
+
+  /** What a link fills in: from an incident, from a run that only looked, or from its proposal. */
+  private StartRequest offered(Visit visit, String id) {
+    FormValues query = visit.query();
+    Optional<RunView> from =
+        query
+            .find("from")
+            .map(run -> runs.page(visit.person(), runs.find(visit.person(), run)).view());
+    boolean proposed = query.find("proposal").isPresent();
+    Optional<SortedMap<String, Object>> parameters =
+        proposed
+            ? from.flatMap(
+                    run -> run.proposals().stream().skip(query.number("proposal")).findFirst())
+                .map(RunView.Proposal::parameters)
+            : from.map(RunView::parametersForExecution);
+    return new StartRequest(
+        id,
+        from.map(run -> run.target().name()).or(() -> query.find("target")),
+        parameters.orElseGet(TreeMap::new),
+        from.filter(_ -> !proposed).map(_ -> Mode.EXECUTE.word()),
+        from.map(RunView::reasonForExecution),
+        Optional.empty(),
+        from.flatMap(run -> temporal.known(run.id()).incident()).or(() -> query.find("incident")),
+        Optional.empty());
+  }
+
+  private List<String> places(TargetKind kind) {
+    Set<String> own =
+        kind == TargetKind.CLUSTER
+            ? configuration.clusters().keySet()
+            : configuration.accounts().keySet();
+    return Stream.concat(own.stream(), configuration.rings().keySet().stream()).toList();
+  }
+
+  /** A parameter by its name; nothing of any other expression. */
+  private static String shown(Template template) {
+    return EXPRESSION
+        .matcher(template.text())
+        .replaceAll(found -> found.group(1) == null ? "…" : "‹$1›");
+  }
+}

@@ -1,0 +1,42 @@
+@import dev.tasuki.starter.console.Tone
+@import dev.tasuki.starter.console.Words
+@import dev.tasuki.starter.console.runbook.FlowNode
+@import java.util.List
+@param Words words
+@param List<FlowNode> nodes
+<ol class="flow">
+  @for(var node : nodes)
+    <li class="${node.shape()}">
+      @if(node.shape().equals("fork"))
+        <p class="node">${node.label().isEmpty() ? words.text(node.inside().getFirst().word().equals("parallel") ? "flow.parallel" : "flow.fork") : node.label()}</p>
+        <ul class="branches">
+          @for(int at = 0; at < node.inside().size(); at++)
+            !{var branch = node.inside().get(at);}
+            <li>
+              <p class="case">${branch.label().isEmpty() ? words.text("flow.branch." + branch.word(), at + 1) : branch.label()}</p>
+              @template.flow(words = words, nodes = branch.inside())
+            </li>
+          @endfor
+        </ul>
+      @elseif(List.of("gate", "loop", "group", "finally").contains(node.shape()))
+        <div class="frame">
+          <p class="kind">@if(node.shape().equals("gate"))@template.parts.icon(name = "shield")@endif${words.text("flow." + node.shape())}</p>
+          @if(!node.label().isEmpty())<p class="caption">${node.label()}</p>@endif
+          @template.flow(words = words, nodes = node.inside())
+        </div>
+      @else
+        <div class="node ${node.conditional() ? "maybe" : ""}">
+          @if(node.shape().equals("read"))
+            ${words.text("flow.read")}
+          @else
+            <p class="kind">
+              ${node.shape().equals("end") ? words.text("flow.end", words.state(node.word())) : words.text("flow." + node.shape())}@if(node.conditional()) · ${words.text("flow.group")}@endif
+              @if(node.shape().equals("change"))@template.parts.badge(tone = Tone.ofRisk(node.word()), label = words.risk(node.word()))@endif
+            </p>
+            <p>${node.label()}</p>
+          @endif
+        </div>
+      @endif
+    </li>
+  @endfor
+</ol>

@@ -1,0 +1,71 @@
+@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.Tone
+@import dev.tasuki.starter.console.Visit
+@import dev.tasuki.starter.console.history.HistoryPage
+@import java.time.Duration
+@param Visit visit
+@param HistoryPage page
+!{var words = visit.words();}
+@template.parts.layout(visit = visit, title = words.text("nav.history"), section = "history", body = @`
+  <header class="top"><div class="grow"><h1>${words.text("nav.history")}</h1></div></header>
+  <form class="filters" action="/console/history">
+    @for(var input : page.filters())
+      @template.parts.input(words = words, input = input, value = input.value(), filter = true)
+    @endfor
+    <button class="button">@template.parts.icon(name = "search")${words.text("search")}</button>
+  </form>
+  <div class="stack">
+    @template.charts(words = words, page = page)
+    <section class="card">
+      <h2>${words.text("runs")} @if(page.runs().value().isPresent())<span class="count">${page.runs().value().get().all()}</span>@endif</h2>
+      @template.parts.unknown(words = words, reading = page.runs())
+      @for(var runs : page.runs().value().stream().toList())
+        @if(runs.cut())<p class="row late">${words.text("history.cut")}</p>@endif
+        @for(var one : runs.page())
+          !{var run = one.run(); var tone = Tone.ofRun(run.state());}
+          <div class="row">
+            @template.parts.icon(name = tone.icon(), tone = tone.style())
+            <div class="grow">
+              <a class="title" href="${Addresses.run(run.id())}">${one.title()}</a>
+              <p class="muted facts">
+                <span>${run.target()}</span><span>${words.mode(run.mode())}</span><span>${words.text("by", run.requester())}</span>
+                @if(one.incident().isPresent())<span><a href="${Addresses.incident(one.incident().get())}">${one.incident().get()}</a></span>@endif
+                <span>@template.parts.time(words = words, at = run.started())</span>
+                @if(run.ended().isPresent())<span>${words.span(Duration.between(run.started(), run.ended().get()))}</span>@endif
+              </p>
+            </div>
+            <div class="end">
+              @template.parts.badge(tone = tone, label = words.state(run.state()))
+              @if(page.activity().isPresent())@template.parts.evidence(visit = visit, of = Addresses.run(run.id()), brief = true)@endif
+            </div>
+          </div>
+        @else
+          <p class="row muted">${words.text("history.no-runs")}</p>
+        @endfor
+        @template.parts.pager(visit = visit, more = runs.more())
+      @endfor
+    </section>
+    <section class="card">
+      <h2>${words.text("history.activity")}</h2>
+      @if(page.activity().isEmpty())
+        <p class="row muted">${words.text("history.no-journal")}</p>
+      @else
+        @template.parts.unknown(words = words, reading = page.activity().get())
+        @for(var rows : page.activity().get().value().stream().toList())
+          @for(var row : rows)
+            <div class="row">
+              <span class="avatar" aria-hidden="true">${row.person().isEmpty() ? "" : row.person().substring(0, 1)}</span>
+              <div class="grow">
+                <p><strong>${row.person()}</strong> · ${words.text("history.did." + row.kind())} · <a href="${Addresses.run(row.run())}">${row.run().split(":", -1)[0]}</a></p>
+                <p class="muted">${row.text()}</p>
+              </div>
+              <div class="end muted">@template.parts.time(words = words, at = row.at())@template.parts.evidence(visit = visit, of = Addresses.run(row.run()), brief = true)</div>
+            </div>
+          @else
+            <p class="row muted">${words.text("history.no-activity")}</p>
+          @endfor
+        @endfor
+      @endif
+    </section>
+  </div>
+`)

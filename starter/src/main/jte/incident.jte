@@ -1,0 +1,63 @@
+@import dev.tasuki.incidents.model.IncidentWords
+@import dev.tasuki.incidents.report.ResponseTimes
+@import dev.tasuki.runs.view.LocalTimes
+@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.Visit
+@import dev.tasuki.starter.console.incident.IncidentScreen
+@import java.time.Duration
+@param Visit visit
+@param IncidentScreen page
+!{var words = visit.words(); var incident = page.incident();}
+@template.parts.layout(visit = visit, title = incident.id() + " " + incident.opening().title(), section = "incidents", every = incident.closed().isPresent() ? 0 : 4, body = @`
+  @template.incident.head(words = words, incident = incident, report = false)
+  <div class="columns">
+    <div class="stack">
+      <section class="card">
+        <div id="state" class="pad stack" data-live>@template.incident.state(words = words, incident = incident)</div>
+        @if(!page.first().isEmpty())
+          <footer id="first" data-live>@template.parts.actions(visit = visit, forms = page.first())</footer>
+        @endif
+      </section>
+      <div id="work" class="stack" data-live>@template.incident.work(visit = visit, page = page)</div>
+      <section class="card" id="timeline" data-live>
+        <h2>${words.text("incident.timeline")}</h2>
+        <ol class="timeline">
+          @for(var entry : incident.log().reversed())
+            <li class="${IncidentScreen.leads(entry) ? "leads" : null}">
+              @template.parts.time(words = words, at = entry.at())
+              <p class="written">${LocalTimes.in(IncidentWords.entry(entry, incident.runs(), words.language()), words.zone())}</p>
+            </li>
+          @endfor
+        </ol>
+      </section>
+    </div>
+    <aside class="stack">
+      <section class="card pad stack" id="facts" data-live>
+        <dl class="properties">
+          <dt>${words.text("incident.commander")}</dt><dd>${incident.commander().map(it -> it.by()).orElse("–")}</dd>
+          @if(!incident.deputy().isEmpty())<dt>${words.text("incident.deputy")}</dt><dd>${incident.deputy()}</dd>@endif
+          @if(!incident.opening().service().isEmpty())<dt>${words.text("incident.service")}</dt><dd>${incident.opening().service()}</dd>@endif
+          @if(!incident.opening().targets().isEmpty())<dt>${words.text("target")}</dt><dd>${String.join(", ", incident.opening().targets())}</dd>@endif
+          <dt>${words.text("incident.detected")}</dt><dd>@template.parts.time(words = words, at = incident.detected()) ${words.zoneName()}</dd>
+          <dt>${words.text("duration")}</dt>
+          <dd>${words.span(ResponseTimes.of(incident).resolve().orElse(Duration.between(incident.detected(), incident.closed().map(it -> it.at()).orElse(words.now()))))}</dd>
+        </dl>
+        <div class="links">
+          @for(var link : incident.links().entrySet())
+            @if(Addresses.isWeb(link.getValue()))
+              <a href="${link.getValue()}" rel="noreferrer">@template.parts.icon(name = "out")${link.getKey()}</a>
+            @else
+              <p>${link.getKey()}: ${link.getValue()}</p>
+            @endif
+          @endfor
+          @if(incident.closed().isEmpty())
+            <a href="/console/runbooks?incident=${incident.id()}">@template.parts.icon(name = "play")${words.text("incident.start")}</a>
+          @endif
+          <a href="/console/history?incident=${incident.id()}">@template.parts.icon(name = "history")${words.text("nav.history")}</a>
+          @if(page.evidence())@template.parts.evidence(visit = visit, of = Addresses.incident(incident.id()))@endif
+        </div>
+      </section>
+      <div id="more" data-live>@template.parts.actions(visit = visit, forms = page.more(), style = "listed card")</div>
+    </aside>
+  </div>
+`)

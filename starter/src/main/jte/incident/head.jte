@@ -1,0 +1,20 @@
+@import dev.tasuki.incidents.model.IncidentView
+@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.Words
+@param Words words
+@param IncidentView incident
+@param boolean report
+<header class="top" id="head" data-live>
+  <div class="grow">
+    <p class="muted"><a href="/console/incidents">${words.text("nav.incidents")}</a> / ${incident.id()}</p>
+    <h1>${incident.opening().title()}</h1>
+    <p class="muted facts">
+      @template.incident.badges(words = words, incident = incident)
+      <span>${incident.commander().map(it -> words.text(incident.unconfirmed() ? "incident.paged" : "incident.led", it.by())).orElse(words.text("incident.unled"))}</span>
+    </p>
+  </div>
+</header>
+<nav class="tabs" aria-label="${incident.id()}">
+  <a href="${Addresses.incident(incident.id())}" aria-current="${report ? null : "page"}">${words.text("incident.overview")}</a>
+  <a href="${Addresses.incident(incident.id())}/report" aria-current="${report ? "page" : null}">${words.text("report")}</a>
+</nav>

@@ -1,0 +1,39 @@
+@import dev.tasuki.incidents.model.IncidentRun
+@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.Tone
+@import dev.tasuki.starter.console.Visit
+@import dev.tasuki.starter.console.incident.IncidentScreen
+@param Visit visit
+@param IncidentScreen page
+!{var words = visit.words(); var incident = page.incident();}
+<section class="card">
+  <h2>${words.text("runs")} <span class="count">${incident.runs().size()}</span></h2>
+  @for(var run : incident.runs().reversed())
+    !{var tone = Tone.ofRun(run.state());}
+    <a class="row" href="${Addresses.run(run.id())}">
+      @template.parts.icon(name = tone.icon(), tone = tone.style())
+      <div class="grow">
+        <strong>${run.title().isEmpty() ? run.runbook() : run.title()}</strong>
+        @for(var asked : run.waits())
+          <p>${words.text(asked.kind().equals(IncidentRun.Asked.GATE) ? "inbox.approval" : asked.kind().equals(IncidentRun.Asked.FORM) ? "inbox.form" : "inbox.held")}: ${words.said(asked.prompt())}</p>
+        @endfor
+        <p class="muted facts"><span>${run.target()}</span><span>${words.mode(run.mode())}</span><span>@template.parts.time(words = words, at = run.started())</span></p>
+      </div>
+      <div class="end">@template.parts.badge(tone = tone, label = words.state(run.state()))</div>
+    </a>
+  @else
+    <p class="row muted">${words.text("incident.no-runs")}</p>
+  @endfor
+</section>
+@if(!page.open().isEmpty())
+  <section class="card">
+    <h2>${words.text("incident.items")}</h2>
+    @for(var item : page.open())
+      <div class="row wraps">
+        @template.parts.icon(name = item.done() ? "check" : "circle", tone = item.done() ? "good" : "waiting")
+        <div class="grow"><p class="kind">${item.kind()}</p><p>${item.text()}</p></div>
+        @template.parts.actions(visit = visit, forms = item.actions())
+      </div>
+    @endfor
+  </section>
+@endif

@@ -1,0 +1,34 @@
+@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.Visit
+@import dev.tasuki.starter.console.incident.IncidentScreen
+@param Visit visit
+@param IncidentScreen.Listing page
+!{var words = visit.words();}
+@template.parts.layout(visit = visit, title = words.text("nav.incidents"), section = "incidents", every = page.all() ? 0 : 15, body = @`
+  <header class="top">
+    <div class="grow"><h1>${words.text("nav.incidents")}</h1></div>
+    @template.parts.actions(visit = visit, forms = page.actions())
+  </header>
+  <nav class="tabs" aria-label="${words.text("nav.incidents")}">
+    <a href="/console/incidents" aria-current="${page.all() ? null : "page"}">${words.text("incidents.open")}</a>
+    <a href="/console/incidents?all=1" aria-current="${page.all() ? "page" : null}">${words.text("incidents.all")}</a>
+  </nav>
+  <div class="card" id="incidents-list" data-live>
+    @for(var incident : page.incidents())
+      <a class="row" href="${Addresses.incident(incident.id())}">
+        <span class="tile ${incident.phase().active() ? IncidentScreen.tone(incident.severity()).style() : "idle"}">@template.parts.icon(name = "incidents")</span>
+        <div class="grow">
+          <strong>${incident.opening().title()}</strong>
+          <p class="muted facts">
+            <span>${incident.id()}</span>
+            <span>${incident.commander().map(it -> words.text("incident.led", it.by())).orElse(words.text("incident.unled"))}</span>
+            <span>@template.parts.time(words = words, at = incident.opened(), ago = true)</span>
+          </p>
+        </div>
+        <div class="end">@template.incident.badges(words = words, incident = incident)</div>
+      </a>
+    @else
+      <div class="empty">@template.parts.icon(name = "check", tone = "good")<h2>${words.text(page.all() ? "incidents.none.all" : "incidents.none")}</h2></div>
+    @endfor
+  </div>
+`)

@@ -1,0 +1,33 @@
+@import dev.tasuki.starter.console.Words
+@import dev.tasuki.starter.console.form.Input
+@param Words words
+@param Input input
+@param String value
+@param boolean filter = false
+@if(input.type().equals("radio"))
+  <fieldset>
+    <legend>${input.label()}</legend>
+    @for(var choice : input.choices())
+      <label class="tick"><input type="radio" name="${input.name()}" value="${choice.value()}" checked="${choice.value().equals(value)}" required="${input.required()}">${choice.label()}</label>
+    @endfor
+  </fieldset>
+@elseif(input.type().equals("checkbox"))
+  <label class="tick"><input type="checkbox" name="${input.name()}" checked="${!value.isEmpty()}" required="${input.required()}">${input.label()}</label>
+@else
+  <label class="field">
+    <span>${input.label()}@if(!input.required() && !filter) <small>${words.text("optional")}</small>@endif</span>
+    @if(input.type().equals("area"))
+      <textarea name="${input.name()}" rows="2" required="${input.required()}">${value}</textarea>
+    @elseif(input.type().equals("select"))
+      <select name="${input.name()}" required="${input.required()}">
+        <option value="">${filter ? words.text("all") : "–"}</option>
+        @for(var choice : input.choices())
+          <option value="${choice.value()}" selected="${choice.value().equals(value)}">${choice.label()}</option>
+        @endfor
+      </select>
+    @else
+      <input type="${input.type()}" name="${input.name()}" value="${value}" required="${input.required()}" autocomplete="off" autocapitalize="off" spellcheck="false">
+    @endif
+    @if(!input.hint().isEmpty())<small>${input.hint()}</small>@endif
+  </label>
+@endif

@@ -1,0 +1,9 @@
+@import dev.tasuki.starter.console.Visit
+@param Visit visit
+@param boolean more
+@if(more || visit.page() > 1)
+  <nav class="pager" aria-label="${visit.words().text("pages")}">
+    @if(visit.page() > 1)<a class="button" href="${visit.with("page", visit.page() - 1)}">${visit.words().text("page.previous")}</a>@endif
+    @if(more)<a class="button" href="${visit.with("page", visit.page() + 1)}">${visit.words().text("page.next")}</a>@endif
+  </nav>
+@endif

@@ -1,0 +1,11 @@
+@import dev.tasuki.starter.console.Words
+@import java.util.Map
+@param Words words
+@param Map<String, Object> values
+@if(!values.isEmpty())
+  <dl class="values">
+    @for(var one : values.entrySet())
+      <dt>${one.getKey()}</dt><dd>${words.value(one.getValue())}</dd>
+    @endfor
+  </dl>
+@endif

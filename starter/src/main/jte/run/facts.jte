@@ -1,0 +1,40 @@
+@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.Visit
+@import dev.tasuki.starter.console.run.RunScreen
+@import java.time.Duration
+@param Visit visit
+@param RunScreen page
+!{var words = visit.words(); var run = page.run();}
+<section class="card pad stack">
+  <dl class="properties">
+    <dt>${words.text("runbook")}</dt><dd><a href="${Addresses.runbook(run.runbook())}">${run.runbook()}</a></dd>
+    @if(page.incident().isPresent())
+      <dt>${words.text("incident")}</dt><dd><a href="${Addresses.incident(page.incident().get())}">${page.incident().get()}</a></dd>
+    @endif
+    <dt>${words.text("mode")}</dt><dd>${words.mode(run.mode().word())}</dd>
+    <dt>${words.text("started")}</dt><dd>@template.parts.time(words = words, at = run.started()) ${words.zoneName()}</dd>
+    <dt>${words.text("duration")}</dt><dd>${words.span(Duration.between(run.started(), run.ended().orElse(words.now())))}</dd>
+    @if(run.alert().isPresent())
+      !{var alert = run.alert().get();}
+      <dt>${words.text("alert")}</dt>
+      <dd>@if(Addresses.isWeb(alert.link()))<a href="${alert.link()}" rel="noreferrer">${alert.name()}</a>@else${alert.name()}@endif</dd>
+    @elseif(!run.reason().isEmpty())
+      <dt>${words.text("reason")}</dt><dd>${run.reason()}</dd>
+    @endif
+    @for(var lock : run.locks())
+      <dt>${words.text("lock")}</dt>
+      <dd>${lock.key()} <span class="muted">${words.ofRuns(lock.held() ? "lock.held" : "lock.wanted")}</span></dd>
+    @endfor
+  </dl>
+  @if(!run.parameters().isEmpty())
+    <details class="more" id="parameters"><summary>${words.text("parameters")}</summary>@template.parts.values(words = words, values = run.parameters())</details>
+  @endif
+  @if(!run.outputs().isEmpty())
+    <details class="more" id="outputs"><summary>${words.ofRuns("outputs")}</summary>@template.parts.values(words = words, values = run.outputs())</details>
+  @endif
+  <div class="links">
+    <a href="${page.temporalUi()}" rel="noreferrer">@template.parts.icon(name = "out")${words.text("run.temporal")}</a>
+    @if(page.evidence())@template.parts.evidence(visit = visit, of = Addresses.run(run.id()))@endif
+    <p class="code">${run.id()}</p>
+  </div>
+</section>

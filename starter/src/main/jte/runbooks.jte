@@ -1,0 +1,27 @@
+@import dev.tasuki.configuration.WebUi
+@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.Tone
+@import dev.tasuki.starter.console.Visit
+@import dev.tasuki.starter.console.runbook.RunbookScreen
+@param Visit visit
+@param RunbookScreen.Listing page
+!{var words = visit.words(); var incident = visit.query().get("incident");}
+@template.parts.layout(visit = visit, title = words.text("nav.runbooks"), section = "runbooks", body = @`
+  <header class="top"><div class="grow"><h1>${words.text("nav.runbooks")}</h1></div></header>
+  <form class="search" action="/console/runbooks" role="search">
+    @if(!incident.isEmpty())<input type="hidden" name="incident" value="${incident}">@endif
+    <input type="search" name="q" value="${page.words()}" placeholder="${words.text("runbooks.search")}" aria-label="${words.text("runbooks.search")}">
+    <button class="button">@template.parts.icon(name = "search")${words.text("search")}</button>
+  </form>
+  <p class="muted">${words.text(page.found().isEmpty() ? "runbooks.none" : page.nearest() ? "runbooks.nearest" : "runbooks.found", page.found().size())}</p>
+  <div class="tiles">
+    @for(var found : page.found())
+      <a class="card pad" href="${Addresses.runbook(found.runbook().id())}${incident.isEmpty() ? "" : "?incident=" + WebUi.encoded(incident)}">
+        <p class="kind">${found.runbook().category()}</p>
+        <strong>${found.runbook().title()}</strong>
+        <p class="muted clamped">${found.runbook().summary().orElse("")}</p>
+        <p class="foot"><span class="code">${found.runbook().id()}</span>@template.parts.badge(tone = Tone.ofRisk(found.risk()), label = words.risk(found.risk()))</p>
+      </a>
+    @endfor
+  </div>
+`)

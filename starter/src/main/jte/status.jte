@@ -1,0 +1,55 @@
+@import dev.tasuki.runs.signed.SwitchScope
+@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.Visit
+@import dev.tasuki.starter.console.status.StatusPage
+@param Visit visit
+@param StatusPage page
+!{var words = visit.words(); var forms = page.forms();}
+!{var stopped = page.everythingPaused().isPresent() || page.switches().value().map(it -> it.lost()).orElse(false);}
+!{var unknown = page.switches().failure().isPresent();}
+@template.parts.layout(visit = visit, title = words.text("nav.status"), section = "status", every = 15, body = @`
+  <header class="top"><div class="grow"><h1>${words.text("nav.status")}</h1></div></header>
+  <div class="stack" id="switches" data-live>
+    <section class="card row wraps hero">
+      <span class="tile ${stopped ? "bad" : unknown ? "idle" : "good"}">@template.parts.icon(name = stopped || unknown ? "alert" : "check")</span>
+      <div class="grow">
+        <h2>${words.text(stopped ? "status.stopped" : unknown ? "status.unknown" : "status.running")}</h2>
+        @if(page.everythingPaused().isPresent())
+          !{var pause = page.everythingPaused().get();}
+          <p>${pause.by()}, ${words.time(pause.since())}: ${pause.reason()}</p>
+          <p class="muted">${words.text("status.resumers", pause.resumedBy().size(), pause.scope().resumers())} ${String.join(", ", pause.resumedBy())}</p>
+        @else
+          <p class="muted">${words.text(stopped ? "status.lost" : "status.running.about")}</p>
+        @endif
+      </div>
+      @template.parts.actions(visit = visit, forms = stopped ? forms.resume(SwitchScope.EVERYTHING, "") : forms.killSwitch())
+    </section>
+    <div class="pairs">
+      @template.status.switches(visit = visit, page = page)
+      @template.status.limits(visit = visit, page = page)
+    </div>
+    <section class="card">
+      <h2>${words.text("status.readiness")}</h2>
+      @template.parts.unknown(words = words, reading = page.readiness())
+      @for(var night : page.readiness().value().stream().toList())
+        @if(night.isEmpty())
+          <p class="row muted">${words.text("status.readiness.none")}</p>
+        @else
+          !{var report = night.get(); var good = report.failing() == 0 && report.checked() == report.planned();}
+          <div class="row">
+            @template.parts.icon(name = good ? "check" : "alert", tone = good ? "good" : "held")
+            <p class="grow">${words.text("status.readiness.summary", words.time(report.night()), report.checked(), report.planned(), report.tried(), report.failing())}</p>
+          </div>
+          @for(var finding : report.findings())
+            <div class="row">
+              <div class="grow">
+                <a class="title" href="${finding.run().map(Addresses::run).orElse(Addresses.runbook(finding.runbook()))}">${finding.runbook()} · ${finding.target()}</a>
+                <p class="muted">${finding.why()}</p>
+              </div>
+            </div>
+          @endfor
+        @endif
+      @endfor
+    </section>
+  </div>
+`)
