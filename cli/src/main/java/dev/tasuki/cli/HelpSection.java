@@ -84,7 +84,8 @@ public enum HelpSection {
       LocksCommand.class,
       FreezesCommand.class,
       OnCallCommand.class,
-      LoginCommand.class),
+      LoginCommand.class,
+      OpenCommand.class),
   AUTHOR(
       NewCommand.class,
       ImportCommand.class,
