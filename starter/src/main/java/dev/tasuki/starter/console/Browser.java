@@ -66,7 +66,7 @@ record Browser(HttpRequest<?> request, ConsoleSettings console) {
   Words words(TasukiConfiguration configuration, Instant now) {
     Locale language =
         cookie(LANGUAGE)
-            .map(ConfigurationReader.LANGUAGES::get)
+            .map(word -> ConfigurationReader.LANGUAGES.get(word))
             .or(
                 () ->
                     request
