@@ -96,7 +96,9 @@
   output: { changed: true, previous: v1.11.4 }
   state:
     - { read: eks:DescribeAddon, with: { clusterName: prod-a, addonName: coredns }, is: { addon.addonVersion: v1.12.1, addon.status: ACTIVE } }
-  voided-by: { eks:DescribeAddon: { addon: { addonVersion: v1.12.1, createdAt: "2026-02-01T00:00:00Z" } } }
+  voided-by:
+    eks:DescribeAddon:
+      addon: { addonVersion: v1.12.1, createdAt: "2026-02-01T00:00:00Z", serviceAccountRoleArn: "arn:aws:iam::123456789012:role/other" }
 - name: restore instance
   scenario: damaged-database
   action: aws.rds.restore

@@ -14,6 +14,9 @@ import java.time.Duration;
 
 /** {@code aws.eks.update-addon}: {@code TARGET_INVALID} if it has neither of the two versions. */
 public final class UpdateAddon {
+  /** The IAM role that the update passes on; absent if the add-on has none. */
+  public static final String ROLE = "role";
+
   public static final ActionContract<Input, UpdateCluster.Output> CONTRACT =
       ActionContract.change("aws.eks.update-addon", Input.class, UpdateCluster.Output.class)
           .summary("Updates an add-on of EKS and waits until the update has ended.")
@@ -27,7 +30,7 @@ public final class UpdateAddon {
               "eks:DescribeAddon",
               "eks:UpdateAddon",
               "iam:PassRole")
-          .approvalRestsOn(UpdateCluster.CREATED, UpdateCluster.VERSION)
+          .approvalRestsOn(UpdateCluster.CREATED, UpdateCluster.VERSION, ROLE)
           .manual(
               "aws eks update-addon --cluster-name ${input.cluster} --addon-name ${input.addon} --addon-version ${input.version} --resolve-conflicts ${input.overwrite ? \"OVERWRITE\" : \"PRESERVE\"} --service-account-role-arn ITS_ROLE_IF_ANY")
           .inverse(

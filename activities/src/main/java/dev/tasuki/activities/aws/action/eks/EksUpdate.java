@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,12 @@ record EksUpdate(
   private static final String STATUS = "update.status";
 
   Prepared<Output> by(AwsCall request, List<Text> warnings, Duration within) {
+    return by(request, Map.of(), warnings, within);
+  }
+
+  /** As above, where the approval also rests on values that the request passes on. */
+  Prepared<Output> by(
+      AwsCall request, Map<String, String> passedOn, List<Text> warnings, Duration within) {
     String status = resource.text("status");
     // A resource can show the new version while its update runs, and after that has failed.
     boolean done = reached && !status.equals("UPDATE_FAILED");
@@ -50,8 +57,9 @@ record EksUpdate(
                 .map(update -> update.text("update.id"))
             : Optional.empty();
     String before = step.before("version", present, reached);
-    Map<String, String> facts =
-        Map.of(UpdateCluster.CREATED, resource.text("createdAt"), UpdateCluster.VERSION, before);
+    Map<String, String> facts = new TreeMap<>(passedOn);
+    facts.put(UpdateCluster.CREATED, resource.text("createdAt"));
+    facts.put(UpdateCluster.VERSION, before);
     if (earlier.isPresent()) {
       return Prepared.inSteps(
           facts,

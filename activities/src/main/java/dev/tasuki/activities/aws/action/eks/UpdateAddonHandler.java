@@ -6,6 +6,7 @@ import dev.tasuki.activities.aws.action.AwsSteps;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.aws.procedure.UpdateAddon;
 import dev.tasuki.catalogue.aws.procedure.UpdateAddon.Input;
 import dev.tasuki.catalogue.aws.procedure.UpdateCluster.Output;
 import dev.tasuki.problem.RunbookError;
@@ -64,6 +65,10 @@ public final class UpdateAddonHandler extends AwsHandler<Input, Output> {
             present,
             present.equals(input.version()),
             input.version())
-        .by(update, effects, input.within());
+        .by(
+            update,
+            role.isEmpty() ? Map.of() : Map.of(UpdateAddon.ROLE, role),
+            effects,
+            input.within());
   }
 }
