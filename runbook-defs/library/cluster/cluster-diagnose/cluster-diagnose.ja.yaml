@@ -2,13 +2,17 @@ texts: ja
 title: ノードやクラスターのアラートの調査
 summary: >-
   専用のランブックがないアラート向けです。API サーバーの状態、ノードのコンディションとイベント、失敗中や待機中の Pod を読み取り、最初の Pod を診断します。
-  ノードを指定すると、そのインスタンスについて CloudTrail と AWS Health も確認します。何も変更せず、適したランブックを提案します。
+  ノードを指定すると、そのインスタンスについて CloudTrail と AWS Health も確認します。
+  アラートが Namespace なしでワークロードを示している場合は、それを検索し、該当する Namespace が 1 つだけなら診断します。何も変更せず、適したランブックを提案します。
   原因が見つからなくても、正常とは限りません。
 symptoms.1: node-exporter のアラートに対応するランブックがない
 symptoms.2: スケジューラーやコントローラーマネージャーの停止が通知された
 parameters.node: 名前、インスタンス ID、または IP アドレス。空ならクラスター全体
+parameters.workload: "Namespace が分からないワークロード。例: Service/api"
 api.title: API サーバーの状態を確認
 apiFails.message: 'API サーバーが正常ではありません: ${listed(steps.api.failed, "応答なし")}。'
+ofWorkload.title: ${params.workload} の原因を診断
+workloadFound.message: ${params.workload} は ${vars.namespaces[0]} にあります。${steps.ofWorkload.finding.ja}
 nodes.title: ノードの読み取り
 stranger.message: ${params.node} は ${target.name} のノードではないか、すでに削除されています。
 pods.title: 失敗中・待機中の Pod を確認
@@ -21,6 +25,8 @@ podFails.message: ${vars.finding.ja}
 nodeQuiet.message: ${vars.finding.ja}アラートの内容は Kubernetes からは確認できません。続く場合はノードを退役させてください。
 quiet.message: ${vars.finding.ja}原因は見つかりませんでしたが、正常とは限りません。
 words:
+  No namespace has {0}.: "{0} はどの Namespace にもありません。"
+  "{0} was not diagnosed: {1} namespaces have one.": "{0} は {1} 個の Namespace にあるため、診断していません。"
   "Conditions: {0}.": "コンディション: {0}。"
   "{0} is Ready and reports no fault.": "{0} は Ready で、異常の報告はありません。"
   No node of {0} reports a fault.: "{0} 台のノードに異常の報告はありません。"

@@ -20,7 +20,24 @@ cases:
   - name: an alert about the monitoring itself starts nothing
     alert: { name: PrometheusRuleFailures, cluster: prod-a, labels: { severity: warning, namespace: monitoring, pod: prometheus-0 } }
     expect: { starts: false }
+  - name: a critical alert that sums by service and drops the namespace names its Service
+    alert: { name: IstioHighHTTPRequestErrorsCritical, cluster: prod-a, labels: { severity: critical, destination_canonical_service: api } }
+    expect: { starts: { target: prod-a, start: diagnose, params: { workload: Service/api } } }
 
+  - name: a Service that one namespace has is diagnosed there
+    params: { workload: Service/api }
+    answers:
+      asService: { items: [{ namespace: shop, name: api }] }
+      ofWorkload: { finding: { en: Its selector matches no pod. } }
+    expect: { outcome: handed-over, message: Service/api is in shop. Its selector matches no pod., states: { workloadFound: done } }
+  - name: of two Deployments with one name neither is chosen
+    params: { workload: Deployment/api }
+    answers: { asDeployment: { items: [{ namespace: shop, name: api }, { namespace: test, name: api }] } }
+    expect: { outcome: handed-over, message: "Deployment/api was not diagnosed: 2 namespaces have one. No node of 2" }
+  - name: a pod that is gone is said to be, and the cluster is diagnosed
+    params: { workload: Pod/istiod-1 }
+    answers: { asPod: { items: [] } }
+    expect: { outcome: handed-over, message: No namespace has Pod/istiod-1. No node of 2 }
   - name: a node is found by its address, and a quiet one is no all-clear
     params: { node: 10.0.1.17 }
     expect: { outcome: handed-over, ran: [], message: "n1 is Ready and reports no fault. There was no warning about a node in the last hour. Pods that are not Ready: 0 of 1. No cause was found in AWS for i-1. Kubernetes does not see" }

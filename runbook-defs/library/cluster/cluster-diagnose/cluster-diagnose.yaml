@@ -5,13 +5,23 @@ owner: "@platform-sre"
 summary: >-
   For alerts that have no runbook of their own. Reads the API server's health, the conditions and events of the nodes, and the
   pods that fail or wait, and diagnoses the first of them. For one node it also asks CloudTrail and AWS Health about its instance.
+  A workload that the alert names without its namespace is looked up and diagnosed, if only one namespace has it.
   It changes nothing, and proposes the runbook that fits. Finding no cause is not an all-clear.
 symptoms: [an alert of node-exporter has no runbook, the scheduler or controller manager is reported down]
 target: cluster
 max-duration: 15m
 parameters:
   node: { type: string, default: "", pattern: "[-a-z0-9.:]{0,253}", description: "Name, instance id or IP address; empty for the whole cluster" }
+  workload: { type: string, default: "", pattern: "((Pod|Service|Deployment)/[-a-z0-9.]+)?",
+              description: "A workload whose namespace is not known, such as Service/api" }
 triggers:
+  - source: any                           # a rule that sums by service or pod drops the namespace
+    when: >-
+      alert.meaning == "failure" && alert.severity in ["critical", "high", "medium"]
+      && alert.object.kind in ["cluster", "unknown"] && alert.object.workload.matches("^(Pod|Service|Deployment)/[-a-z0-9.]+$")
+    otherwise: true
+    target: ${alert.object.cluster}
+    with: { workload: "${alert.object.workload}" }
   - source: any                           # for a critical alert about the whole cluster, the triage probes it
     when: >-
       alert.meaning == "failure" && (alert.object.kind == "node" && alert.severity in ["critical", "high", "medium"]
@@ -25,6 +35,18 @@ preflight:
   - id: apiFails
     when: "!steps.api.ok"
     finish: { outcome: handed-over, next: eks-api-unreachable, message: 'The API server is not ready: ${listed(steps.api.failed, "it does not answer")}.' }
+  - { id: located, when: params.workload != "", run: workload-namespaces, with: { workload: "${params.workload}" } }
+  - set: { namespaces: "steps.located.namespaces.orValue([])" }
+  - when: size(vars.namespaces) == 1
+    steps:
+      - id: ofWorkload
+        title: Find out why ${params.workload} fails
+        action: kubernetes.diagnose
+        with: { namespace: "${vars.namespaces[0]}", of: "${params.workload}" }
+        keep: { finding: result.finding }
+      - id: workloadFound
+        finish: { outcome: handed-over, message: "${params.workload} is in ${vars.namespaces[0]}. ${steps.ofWorkload.finding.en}",
+                  next: workload-diagnose, with: { namespace: "${vars.namespaces[0]}", workload: "${params.workload}" } }
   - id: nodes
     title: Read the nodes
     action: kubernetes.list
@@ -73,6 +95,9 @@ preflight:
 
 decide:
   - set:
+      workload: >-
+        params.workload == "" ? [] : [translated(size(vars.namespaces) == 0 ? fill("No namespace has {0}.", params.workload)
+        : fill("{0} was not diagnosed: {1} namespaces have one.", params.workload, size(vars.namespaces)))]
       nodes: >-
         translated(size(steps.nodes.faults) > 0 ? fill("Conditions: {0}.", steps.nodes.faults.join(", "))
         : vars.node != "" ? fill("{0} is Ready and reports no fault.", vars.node) : fill("No node of {0} reports a fault.", steps.nodes.count))
@@ -81,8 +106,8 @@ decide:
         : "There was no warning about a node in the last hour.")
       pods: 'translated(fill("Pods that are not Ready: {0} of {1}.", steps.pods.failing, steps.pods.count))'
       causes: '[steps.why.finding, steps.aws.finding].filter(f, f.hasValue()).map(f, f.value())'
-  - set: { found: '[vars.nodes.en, vars.events.en, vars.pods.en] + vars.causes.map(f, f.en)',
-           foundJa: '[vars.nodes.ja, vars.events.ja, vars.pods.ja] + vars.causes.map(f, f.ja)' }
+  - set: { found: 'vars.workload.map(w, w.en) + [vars.nodes.en, vars.events.en, vars.pods.en] + vars.causes.map(f, f.en)',
+           foundJa: 'vars.workload.map(w, w.ja) + [vars.nodes.ja, vars.events.ja, vars.pods.ja] + vars.causes.map(f, f.ja)' }
   - set: { finding: '{"en": vars.found.join(" "), "ja": vars.foundJa.join("")}' }
   - id: nodeDown
     when: size(steps.nodes.down) > 0

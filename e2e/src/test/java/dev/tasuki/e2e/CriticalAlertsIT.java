@@ -2,13 +2,16 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.StarterApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -43,7 +46,11 @@ final class CriticalAlertsIT {
   }
 
   private static String run(String runbook, String integration, String body) {
-    List<String> runs = sandbox.api().postAlert(integration, sandbox.alertToken(), body).runs();
+    StarterApi api = sandbox.api();
+    List<String> runs =
+        api.insist(
+                Duration.ofMinutes(1), () -> api.postAlert(integration, sandbox.alertToken(), body))
+            .runs();
     assertThat(runs).filteredOn(id -> id.startsWith("incident-")).hasSize(1);
     assertThat(runs).filteredOn(id -> id.startsWith(runbook + ":")).hasSize(1);
     return runs.stream().filter(id -> id.startsWith(runbook + ":")).findFirst().orElseThrow();
@@ -93,6 +100,17 @@ final class CriticalAlertsIT {
 
     assertThat(findingOf(run("cluster-diagnose", "main", ofNode))).contains(node + " is Ready");
     assertThat(findingOf(run("aws-resource-diagnose", "eventbridge", alarm))).contains("stock");
+  }
+
+  @Test
+  void aPodThatIsNamedWithoutItsNamespaceIsFoundAndDiagnosed() {
+    JsonNode pod = sandbox.kubernetes().pods().getFirst().path("metadata");
+    String name = pod.path("name").asText();
+    String post =
+        group("4", "IstioListenerConfigConflictsCritical", name).replace("\"service\"", "\"pod\"");
+
+    assertThat(findingOf(run("cluster-diagnose", "main", post)))
+        .contains("Pod/" + name + " is in " + pod.path("namespace").asText());
   }
 
   @Test

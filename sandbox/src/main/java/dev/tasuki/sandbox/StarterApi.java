@@ -60,7 +60,7 @@ public final class StarterApi {
   }
 
   /** Asks again and again while nobody answers, or the answer is to come again later. */
-  Answer insist(Duration atMost, Supplier<Answer> ask) {
+  public Answer insist(Duration atMost, Supplier<Answer> ask) {
     AtomicReference<Answer> last = new AtomicReference<>(new Answer(0, "", ""));
     var _ =
         Await.until(

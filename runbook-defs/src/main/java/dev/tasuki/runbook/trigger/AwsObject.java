@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.trigger;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,8 +88,9 @@ record AwsObject(String type, String id) {
               .entrySet().stream()
                   .filter(_ -> place.cluster().isEmpty())
                   .filter(label -> NAMES_SOMETHING.matcher(label.getKey()).matches())
-                  .map(label -> new AwsObject("other", label.getValue()))
-                  .findFirst();
+                  // A service of ECS says more than its cluster.
+                  .min(Comparator.comparing(label -> label.getKey().equals("ClusterName")))
+                  .map(label -> new AwsObject("other", label.getValue()));
       case "health" -> Optional.ofNullable(given.get("entity")).map(AwsObject::named);
       case "guardduty", "eventbridge" ->
           place.resources().stream().findFirst().map(AwsObject::named);

@@ -63,6 +63,7 @@ final class AlertObjectTest {
           datadog | Errors | - | query=avg:aws.lambda.errors{*} functionname=pay | kind=aws resource=pay resourceType=function
           datadog | Down | - | query=max:aws.ec2.status_check_failed{*} host=i-0a autoscaling_group=web | kind=aws resource=i-0a resourceType=instance node=i-0a
           cloudwatch | slow | - | namespace=AWS/Kinesis metric=Age StreamName=clicks | kind=aws resource=clicks resourceType=other alarm=slow
+          cloudwatch | busy | - | namespace=AWS/ECS metric=CPUUtilization ClusterName=apps ServiceName=pay | kind=aws resource=pay resourceType=other alarm=busy
           cloudwatch | slow | - | namespace=AWS/RDS metric=DBLoad DBClusterIdentifier=orders alarmAccount=2 | kind=aws resource=orders resourceType=rds-cluster
           cloudwatch | hot | - | cluster=a namespace=ContainerInsights metric=node_cpu_utilization NodeName=n1 InstanceId=i-0a | kind=node node=n1 nodeName=n1 resource=i-0a resourceType=instance alarm=hot
           cloudwatch | hot | - | cluster=a ClusterName=a namespace=ContainerInsights metric=pod_cpu_utilization Namespace=shop PodName=api | kind=namespace namespace=shop alarm=hot

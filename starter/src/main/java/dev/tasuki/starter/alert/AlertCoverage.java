@@ -103,18 +103,18 @@ record AlertCoverage(AlertSources sources, Locale language) {
   }
 
   private static String answer(List<TriggerResult> starts, String kind) {
-    List<String> answers =
-        starts.stream()
-            .map(TriggerResult::runbook)
-            .map(
-                id ->
-                    id.startsWith("incident-")
-                        ? "incident"
-                        : id.endsWith("-diagnose") ? "diagnosis" : "runbook")
-            .toList();
+    List<String> answers = starts.stream().map(AlertCoverage::answer).toList();
     return kind.equals("monitoring") && !answers.contains("runbook")
         ? "monitoring"
         : ANSWERS.stream().filter(answers::contains).findFirst().orElse("nothing");
+  }
+
+  /** The triage of an incident diagnoses the namespace that it is given, and its workload. */
+  private static String answer(TriggerResult start) {
+    if (start.runbook().startsWith("incident-")) {
+      return start.parameters().getOrDefault("namespace", "").equals("") ? "incident" : "diagnosis";
+    }
+    return start.runbook().endsWith("-diagnose") ? "diagnosis" : "runbook";
   }
 
   private static Covered unreadable(SamplePost post, String why) {

@@ -17,7 +17,8 @@ final class AlertCoverageIT {
   private static final String CONFIGURATION =
       """
       shipped: [pod-crashloop-recover, mesh-traffic-recover, workload-diagnose, cluster-diagnose, db-failover,
-                lambda-failure-recover, compromised-node-isolate, compromised-workload-quarantine]
+                lambda-failure-recover, compromised-node-isolate, compromised-workload-quarantine,
+                incident-initial-response]
       accounts:
         prod: { id: "111111111111", owner: "@sre", regions: [eu-west-1] }
         watch: { id: "222222222222", owner: "@sre", regions: [eu-west-1] }
@@ -72,6 +73,25 @@ final class AlertCoverageIT {
             "The labels of orders_total are not known");
     assertThat(coverage(HELM_OUTPUT, "{}", 0))
         .contains("pod-crashloop-recover needs the label \"cluster\"", "external_labels");
+  }
+
+  @Test
+  void aCriticalAlertCountsAsDiagnosedOnlyIfItNamesWhatToDiagnose() throws IOException {
+    String rules =
+        """
+        groups:
+          - rules:
+              - { alert: KubeOfWorkload, expr: "kube_deployment_spec_paused > 0", labels: { severity: critical } }
+              - { alert: KubeOfPod, expr: "sum by (pod) (rejects_total) > 0", labels: { severity: critical } }
+              - { alert: KubeOfNothing, expr: "sum(rejects_total) > 0", labels: { severity: critical } }
+        """;
+
+    assertThat(coverage(rules, "{\"cluster\": \"prod-a\"}", 0))
+        .contains(
+            "KubeOfWorkload (critical): starts a diagnosis",
+            "KubeOfPod (critical): starts a diagnosis",
+            "cluster-diagnose (diagnose) workload=Pod/my-pod",
+            "KubeOfNothing (critical): starts the first response");
   }
 
   @Test
