@@ -66,7 +66,7 @@ class MatchRunbooksHandlerTest {
         .extracting("id", "because")
         .containsExactly(
             tuple("db-space", "its trigger names DiskFull; its name or title has database"),
-            tuple("db-failover", "its name or title has database, connection, failing"));
+            tuple("db-failover", "its name or title has database, connections, fail"));
     assertThat(
             handlers.act(MatchRunbooks.CONTRACT, Map.of("alerts", List.of("RdsDown"))).candidates())
         .extracting("because")
@@ -94,7 +94,7 @@ class MatchRunbooksHandlerTest {
             new MatchRunbooks.Candidate(
                 "db-failover",
                 "データベース接続障害のフェイルオーバー",
-                "名前またはタイトルに一致: データベース, 接続; よくある状況の説明に一致: 接続でき"));
+                "名前またはタイトルに一致: データベース, 接続障害; よくある状況の説明に一致: 「接続できません」の関連語"));
   }
 
   @Test

@@ -5,7 +5,6 @@ import dev.tasuki.values.message.ResourceText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class Examples {
   private static final SortedMap<String, List<String>> ALL = read();
-  private static final Map<String, List<Set<String>>> TERMS = new ConcurrentHashMap<>();
+  private static final Map<String, List<Map<String, String>>> TERMS = new ConcurrentHashMap<>();
 
   private Examples() {}
 
@@ -44,8 +43,8 @@ final class Examples {
   }
 
   /** The terms of each example. They are kept, since Slack builds an index for every search. */
-  static List<Set<String>> termsOf(String id) {
+  static List<Map<String, String>> termsOf(String id) {
     return TERMS.computeIfAbsent(
-        id, _ -> of(id).stream().map(one -> Set.copyOf(SearchText.terms(one).keySet())).toList());
+        id, _ -> of(id).stream().map(one -> Map.copyOf(SearchText.quotable(one))).toList());
   }
 }

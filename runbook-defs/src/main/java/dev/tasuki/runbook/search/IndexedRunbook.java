@@ -3,7 +3,6 @@ package dev.tasuki.runbook.search;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.trigger.AlertFailure;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,22 +22,16 @@ record IndexedRunbook(CheckedRunbook runbook, String text, Map<String, Term> ter
 
   /** Where a word stands, in the order in which reasons name it. */
   enum Section {
-    TITLE(3, "its name or title has %s"),
-    SYMPTOMS(2, "one of its symptoms has %s"),
-    TRIGGERS(1.5, "its trigger has %s"),
-    SUMMARY(1, "its summary or category has %s"),
-    EXAMPLES(1, "its symptoms are often described with %s");
+    TITLE(3),
+    SYMPTOMS(2),
+    TRIGGERS(1.5),
+    SUMMARY(1),
+    EXAMPLES(1);
 
     private final double weight;
-    private final String reason;
 
-    Section(double weight, String reason) {
+    Section(double weight) {
       this.weight = weight;
-      this.reason = reason;
-    }
-
-    String reason(List<String> words) {
-      return reason.formatted(String.join(", ", words));
     }
   }
 
@@ -47,8 +40,9 @@ record IndexedRunbook(CheckedRunbook runbook, String text, Map<String, Term> ter
    *
    * @param section the first that has it
    * @param count the weights of all texts that have it; each symptom and example is one
+   * @param written as that section has it
    */
-  record Term(Section section, double count) {}
+  record Term(Section section, double count, String written) {}
 
   static IndexedRunbook of(CheckedRunbook runbook) {
     RunbookDefinition written = runbook.definition();
@@ -68,21 +62,21 @@ record IndexedRunbook(CheckedRunbook runbook, String text, Map<String, Term> ter
             .distinct()
             .toList();
     Map<String, Term> terms = new HashMap<>();
-    add(terms, Section.TITLE, SearchText.terms(title).keySet());
-    symptoms.forEach(one -> add(terms, Section.SYMPTOMS, SearchText.terms(one).keySet()));
-    add(terms, Section.TRIGGERS, SearchText.words(quoted).keySet());
-    add(terms, Section.SUMMARY, SearchText.terms(summary).keySet());
+    add(terms, Section.TITLE, SearchText.quotable(title));
+    symptoms.forEach(one -> add(terms, Section.SYMPTOMS, SearchText.quotable(one)));
+    add(terms, Section.TRIGGERS, SearchText.wholeWords(quoted));
+    add(terms, Section.SUMMARY, SearchText.quotable(summary));
     Examples.termsOf(written.id()).forEach(one -> add(terms, Section.EXAMPLES, one));
     String text = String.join("\n", title, summary, String.join("\n", symptoms), triggers);
     return new IndexedRunbook(runbook, SearchText.of(text), terms);
   }
 
-  private static void add(Map<String, Term> terms, Section section, Collection<String> stems) {
-    for (String stem : stems) {
+  private static void add(Map<String, Term> terms, Section section, Map<String, String> words) {
+    for (Map.Entry<String, String> word : words.entrySet()) {
       terms.merge(
-          stem,
-          new Term(section, section.weight),
-          (was, more) -> new Term(was.section(), was.count() + more.count()));
+          word.getKey(),
+          new Term(section, section.weight, word.getValue()),
+          (was, more) -> new Term(was.section(), was.count() + more.count(), was.written()));
     }
   }
 

@@ -8,7 +8,7 @@ import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.search.IndexedRunbook.Section;
 import dev.tasuki.runbook.search.IndexedRunbook.Term;
 import dev.tasuki.runbook.trigger.AlertFailure;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -66,15 +66,13 @@ public final class RunbookSearch {
    * @param alerts how many of the alerts its triggers name
    * @param words how many of the words its texts have
    * @param complete its texts have every word as it was typed
-   * @param reasons English sentences, the strongest first
+   * @param reasons the strongest first
    */
   public record Ranked(
-      CheckedRunbook runbook, int alerts, int words, boolean complete, List<String> reasons) {
+      CheckedRunbook runbook, int alerts, int words, boolean complete, List<Text> reasons) {
     /** The reasons in one line. */
     public String because(Locale language) {
-      return reasons.stream()
-          .map(reason -> Sentences.in(reason, language))
-          .collect(Collectors.joining("; "));
+      return reasons.stream().map(reason -> reason.in(language)).collect(Collectors.joining("; "));
     }
   }
 
@@ -104,7 +102,7 @@ public final class RunbookSearch {
             stem ->
                 having.put(
                     stem, all.stream().filter(one -> one.terms().containsKey(stem)).count()));
-    Question asked = new Question(alerts, category, text, words, having);
+    Question asked = new Question(alerts, category, text, words, SearchText.quotable(text), having);
     List<Scored> left =
         all.stream()
             .filter(
@@ -194,6 +192,7 @@ public final class RunbookSearch {
       String category,
       String text,
       Map<String, String> words,
+      Map<String, String> quoted,
       Map<String, Long> having) {}
 
   private Scored scored(IndexedRunbook one, Question asked) {
@@ -203,23 +202,24 @@ public final class RunbookSearch {
             .distinct()
             .filter(alert -> triggers.stream().anyMatch(trigger -> names(trigger, alert)))
             .toList();
-    List<String> reasons = new ArrayList<>();
+    List<Text> reasons = new ArrayList<>();
     if (!named.isEmpty()) {
-      reasons.add("its trigger names " + String.join(", ", named));
+      reasons.add(Text.of("its-trigger-names", String.join(", ", named)));
     }
     Set<String> told = SearchText.terms(String.join(" ", named)).keySet();
     SortedMap<String, Double> weights = new TreeMap<>();
     Set<String> about = new HashSet<>();
     Set<String> said = new HashSet<>();
     double halfway = HALFWAY * (1 - BY_LENGTH + BY_LENGTH * one.length() / usualLength);
+    List<SectionMatches> sections = new ArrayList<>();
     for (Section section : Section.values()) {
-      List<String> found = new ArrayList<>();
+      SectionMatches found = new SectionMatches(section);
       for (Map.Entry<String, String> word : asked.words().entrySet()) {
         String stem = word.getKey();
         Term term = one.terms().get(stem);
         if (term != null && term.section() == section && !told.contains(stem)) {
           if (said.add(SearchText.stem(word.getValue()))) {
-            found.add(word.getValue());
+            found.add(stem, asked.quoted().getOrDefault(stem, word.getValue()), term);
           }
           double much = term.count() / (term.count() + halfway);
           weights.put(stem, much * share(stem) * rarity(asked.having().getOrDefault(stem, 1L)));
@@ -228,18 +228,17 @@ public final class RunbookSearch {
           }
         }
       }
-      if (!found.isEmpty()) {
-        reasons.add(section.reason(found));
-      }
+      sections.add(found);
     }
+    reasons.addAll(SectionMatches.reasons(sections));
     String typed = SearchText.of(asked.text()).strip();
     boolean complete =
         !typed.isEmpty() && Stream.of(typed.split("\\s+", -1)).allMatch(one.text()::contains);
     if (complete && reasons.isEmpty()) {
-      reasons.add("its texts contain " + typed);
+      reasons.add(Text.of("its-texts-contain", typed));
     }
     if (!asked.category().isEmpty()) {
-      reasons.add("it is of the category " + asked.category());
+      reasons.add(Text.of("it-is-of-the-category", asked.category()));
     }
     return new Scored(
         new Ranked(one.runbook(), named.size(), said.size(), complete, List.copyOf(reasons)),

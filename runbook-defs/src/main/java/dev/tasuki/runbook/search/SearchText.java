@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
+import java.util.function.BinaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -54,14 +55,25 @@ final class SearchText {
 
   /** The words of a text by their stems, in order. Kanji count in pairs, so that 接続障害 has 障害. */
   static SequencedMap<String, String> words(String text) {
+    return words(text, (_, part) -> part);
+  }
+
+  /** The same stems, each with the whole word that it is a part of: 障害 with 接続障害. */
+  static SequencedMap<String, String> wholeWords(String text) {
+    return words(text, (word, _) -> word);
+  }
+
+  private static SequencedMap<String, String> words(String text, BinaryOperator<String> value) {
     String plain = Normalizer.normalize(text, Normalizer.Form.NFKC);
     SequencedMap<String, String> words = new LinkedHashMap<>();
     WORD.matcher(of(plain + " " + CAMEL_CASE.matcher(plain).replaceAll(" ")))
         .results()
         .map(MatchResult::group)
         .filter(word -> !COMMON.matcher(word).matches())
-        .flatMap(SearchText::parts)
-        .forEach(word -> words.putIfAbsent(stem(word), word));
+        .forEach(
+            word ->
+                parts(word)
+                    .forEach(part -> words.putIfAbsent(stem(part), value.apply(word, part))));
     return words;
   }
 
@@ -70,6 +82,31 @@ final class SearchText {
     SequencedMap<String, String> terms = words(text);
     terms.putAll(Synonyms.in(text));
     return terms;
+  }
+
+  /** The same terms, as a reader would quote them from the text. */
+  static SequencedMap<String, String> quotable(String text) {
+    SequencedMap<String, String> terms = wholeWords(text);
+    String plain = of(text);
+    Synonyms.in(text).forEach((meaning, wording) -> terms.put(meaning, withEnding(wording, plain)));
+    return terms;
+  }
+
+  /** The synonyms have the stem of a Japanese verb, such as 接続でき; the text has its ending. */
+  private static String withEnding(String wording, String text) {
+    int from = text.indexOf(wording);
+    int to = from + wording.length();
+    if (from < 0 || !isHiragana(text.charAt(to - 1))) {
+      return wording;
+    }
+    while (to < text.length() && isHiragana(text.charAt(to))) {
+      to++;
+    }
+    return text.substring(from, to);
+  }
+
+  private static boolean isHiragana(char character) {
+    return Character.UnicodeScript.of(character) == Character.UnicodeScript.HIRAGANA;
   }
 
   static String stem(String word) {
