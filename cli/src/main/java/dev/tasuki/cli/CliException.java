@@ -16,7 +16,7 @@ public final class CliException extends RuntimeException {
     this.code = code;
   }
 
-  ExitCode code() {
+  public ExitCode code() {
     return code;
   }
 }

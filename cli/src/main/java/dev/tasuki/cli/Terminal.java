@@ -4,6 +4,9 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.CommandName;
+import dev.tasuki.configuration.installation.TerminalSize;
+import dev.tasuki.runs.view.RunText;
+import dev.tasuki.runs.view.WrappedText;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +42,24 @@ public record Terminal(
   public void print(String text) {
     out.print(CommandName.in(text));
     out.flush();
+  }
+
+  /** Prints what is only for a person to read, in rows that fit the terminal. */
+  public void show(String text) {
+    print(fitted(text));
+  }
+
+  public String fitted(String text) {
+    return WrappedText.of(CommandName.in(text), columns());
+  }
+
+  public int columns() {
+    return TerminalSize.columns(environment, interactive);
+  }
+
+  /** How a run is written here. */
+  public RunText.Style runStyle(boolean details) {
+    return new RunText.Style(language, color, zone, columns(), details);
   }
 
   public void complain(String text) {

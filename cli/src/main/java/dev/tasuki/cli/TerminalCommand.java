@@ -55,7 +55,7 @@ public abstract class TerminalCommand implements Callable<Integer> {
 
   /** A table under the text of this key, whose columns are separated by bars. */
   public final TextTable table(String heading) {
-    return new TextTable(text(heading).split("\\|", -1), terminal().color());
+    return new TextTable(text(heading).split("\\|", -1), terminal());
   }
 
   /** Runs a program that ends by itself in a JVM of its own, and gives its exit code. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.pinned.AppliedSetting;
+import dev.tasuki.runbook.pinned.SettingScope;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
@@ -66,13 +68,19 @@ class PlanAndStartTest {
                     List.of("chosen"),
                     Optional.empty())),
             List.of(),
-            List.of()));
+            List.of(
+                new AppliedSetting(
+                    "node-replace",
+                    "limits.notReadyPercent",
+                    "40",
+                    Optional.of("20"),
+                    SettingScope.target("prod-a")))));
   }
 
   @Test
   void aPlanShowsStepsTargetsAndWhoMayPassTheGatesAndStartsNothing() {
     plan("production");
-    CommandRun run = starter.run("plan", "node-replace", "-p", "node=n1");
+    CommandRun run = starter.run("plan", "node-replace", "-p", "node=n1", "--details");
     assertThat(run.code).isZero();
     assertThat(run.out)
         .contains("Environment: production, cluster prod-a")
@@ -85,6 +93,9 @@ class PlanAndStartTest {
         .contains("expires after 1h");
     assertThat(starter.requests).extracting(r -> r.line()).containsExactly("POST /api/v1/plans");
     assertThat(starter.bodies("POST").getFirst()).contains("\"node\":\"n1\"");
+    String shortPlan = starter.run("plan", "node-replace").out;
+    assertThat(shortPlan).contains("May change:", "notReadyPercent = 40 (default: 20), on prod-a");
+    assertThat(run.out).startsWith(shortPlan + "Steps\n");
     assertThat(starter.run("plan", "node-replace", "--output", "json").out)
         .contains("\"gates\":[{\"step\":\"drain\"");
   }

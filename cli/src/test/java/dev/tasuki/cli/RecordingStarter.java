@@ -5,7 +5,9 @@ import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -14,6 +16,7 @@ final class RecordingStarter implements AutoCloseable {
 
   private final ConcurrentSkipListMap<String, LoopbackHttp.Response> answers =
       new ConcurrentSkipListMap<>();
+  private final Queue<LoopbackHttp.Response> first = new ConcurrentLinkedQueue<>();
   final List<Request> requests = new CopyOnWriteArrayList<>();
 
   /** What came in. */
@@ -40,6 +43,11 @@ final class RecordingStarter implements AutoCloseable {
     answers.put(
         line,
         LoopbackHttp.Response.text(status, body instanceof String text ? text : Json.write(body)));
+  }
+
+  /** Answers the next request that has no such answer yet with this, whatever it asks. */
+  void answerOnce(int status, Object body) {
+    first.add(LoopbackHttp.Response.text(status, Json.write(body)));
   }
 
   /** Answers it with status 200, this value and these headers. */
@@ -69,7 +77,11 @@ final class RecordingStarter implements AutoCloseable {
             + request.rawPath()
             + (request.query().isEmpty() ? "" : "?" + request.query());
     requests.add(new Request(line, request.header("authorization"), request.body().text()));
-    return Optional.of(answers.getOrDefault(line, LoopbackHttp.Response.text(404, "nothing here")));
+    return Optional.ofNullable(first.poll())
+        .or(
+            () ->
+                Optional.of(
+                    answers.getOrDefault(line, LoopbackHttp.Response.text(404, "nothing here"))));
   }
 
   @Override

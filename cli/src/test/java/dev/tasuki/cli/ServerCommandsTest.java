@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,20 @@ class ServerCommandsTest {
     starter.answer("GET " + ShownRun.RUN, 200, ShownRun.in(RunState.FAILED));
     assertThat(starter.run("show", "7f3a", "--watch").code).isEqualTo(1);
     assertThat(starter.run("show", "7f3a").code).isZero();
+  }
+
+  @Test
+  void watchingGoesOnWhileNoWorkerAnswers() {
+    starter.answerOnce(200, ShownRun.in(RunState.RUNNING));
+    starter.answerOnce(
+        503,
+        Map.of(
+            "status", 503, "code", "TSK503", "title", "No worker", "detail", "no worker answers"));
+    starter.answer("GET " + ShownRun.RUN, 200, ShownRun.in(RunState.DONE));
+    CommandRun run = starter.run("show", "7f3a", "--watch");
+    assertThat(run.code).isZero();
+    assertThat(run.out).containsSubsequence("[running]", "[done]");
+    assertThat(run.err).isEqualTo("The run cannot be read just now; still watching.\n");
   }
 
   @Test

@@ -180,7 +180,7 @@ public final class AuditCommand extends JournalCommand {
     if (output == Output.json) {
       rows.forEach(row -> terminal().out().println(Json.write(row)));
     } else {
-      TextTable table = new TextTable(text("audit.columns").split(",", -1), terminal().color());
+      TextTable table = new TextTable(text("audit.columns").split(",", -1), terminal());
       for (JournalRow row : rows) {
         String at =
             DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(

@@ -21,12 +21,17 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "describe",
-    description = "Shows a runbook's parameters, steps, permissions and rollback.")
+    description = "Shows a runbook's changes, approvals, rollback and parameters.")
 public final class DescribeCommand extends LibraryCommand {
   private static final String ANY_TARGET = "TARGET";
 
   @Parameters(paramLabel = "RUNBOOK", description = "Id of the runbook.")
   String runbook = "";
+
+  @Option(
+      names = "--details",
+      description = "Also lists triggers, steps and permissions, with their expressions.")
+  boolean details;
 
   @Option(
       names = "--manual",
@@ -54,9 +59,9 @@ public final class DescribeCommand extends LibraryCommand {
       terminal().print(Json.write(found.pin()) + "\n");
     } else {
       terminal()
-          .print(
+          .show(
               new RunbookText(messages(), terminal().color(), terminal().language().getLanguage())
-                  .of(found));
+                  .of(found, details));
     }
     return ExitCode.DONE;
   }

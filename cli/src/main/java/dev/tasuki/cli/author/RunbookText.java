@@ -4,24 +4,30 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.cli.IndentedText;
 import dev.tasuki.cli.admin.PermissionsCommand;
 import dev.tasuki.cli.customise.SettingsText;
+import dev.tasuki.protocol.plan.PlannedChanges;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.GuardUse;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.plan.KnownText;
+import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedSteps;
 import dev.tasuki.runs.view.TerminalText;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.Values;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** A runbook for users who have to decide whether it helps them. */
 final class RunbookText {
+  private static final int LONGEST_SUMMARY = 2000;
 
   private final Messages texts;
   private final String language;
@@ -38,27 +44,42 @@ final class RunbookText {
     this.text = new IndentedText(color);
   }
 
-  String of(CheckedRunbook runbook) {
+  /**
+   * The short plan and the parameters.
+   *
+   * @param details whether triggers, steps and permissions follow, with their expressions
+   */
+  String of(CheckedRunbook runbook, boolean details) {
     RunbookDefinition definition = runbook.definition(language);
     text.head(definition.id() + ": " + definition.title());
-    definition.summary().ifPresent(summary -> text.line(0, TerminalText.line(summary)));
+    definition
+        .summary()
+        .ifPresent(summary -> text.line(0, TerminalText.line(summary, LONGEST_SUMMARY)));
     text.line(0, texts.text("describe.target", definition.target().word()));
     text.line(0, texts.text("describe.owner", definition.owner()));
-    if (!definition.premise().isEmpty()) {
-      text.line(
-          0,
-          texts.text(
-              "describe.premise",
-              definition.premise().stream()
-                  .map(GuardUse::guard)
-                  .collect(Collectors.joining(", "))));
-    }
+    PinnedRunbook pinned = runbook.pin(language);
+    List<PlannedStep> steps = PlannedSteps.of(pinned, Template::text);
+    text.line(0, "");
+    new ChangesText(texts, text)
+        .write(PlannedChanges.of(pinned, KnownText.beforeAnyStart()), steps);
     if (!definition.parameters().isEmpty()) {
       text.line(0, "");
       text.head(texts.text("describe.parameters"));
       definition.parameters().forEach(this::parameter);
     }
     new SettingsText(texts.language(), text).write(runbook);
+    if (details) {
+      triggers(definition);
+      steps(definition, steps);
+      needs(runbook);
+    } else {
+      text.line(0, "");
+      text.line(0, texts.text("describe.more"));
+    }
+    return text.toString();
+  }
+
+  private void triggers(RunbookDefinition definition) {
     if (!definition.triggers().isEmpty()) {
       text.line(0, "");
       text.head(texts.text("describe.triggers"));
@@ -78,11 +99,17 @@ final class RunbookText {
                           + " → "
                           + trigger.start().word()));
     }
+  }
+
+  private void steps(RunbookDefinition definition, List<PlannedStep> steps) {
     text.line(0, "");
     text.head(texts.text("describe.steps"));
-    new StepText(texts, text).write(PlannedSteps.of(runbook.pin(language), Template::text), 1);
-    needs(runbook);
-    return text.toString();
+    if (!definition.premise().isEmpty()) {
+      String guards =
+          definition.premise().stream().map(GuardUse::guard).collect(Collectors.joining(", "));
+      text.line(1, texts.text("describe.premise", guards));
+    }
+    new StepText(texts, text).write(steps, 1);
   }
 
   private void parameter(Parameter parameter) {
@@ -107,7 +134,7 @@ final class RunbookText {
   private static Object asWritten(Parameter parameter, Object value) {
     return parameter.type() == ParameterType.DURATION
         ? DurationText.write(Values.duration(value))
-        : value;
+        : value.equals("") ? "\"\"" : value;
   }
 
   private void needs(CheckedRunbook runbook) {

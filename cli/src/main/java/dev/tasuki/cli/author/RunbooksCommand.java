@@ -50,9 +50,9 @@ public final class RunbooksCommand extends LibraryCommand {
     if (found.isEmpty()) {
       List<Ranked> nearest = search.nearest();
       if (nearest.isEmpty()) {
-        terminal().print(text("runbooks.none", typed) + "\n");
+        terminal().show(text("runbooks.none", typed) + "\n");
       } else {
-        terminal().print(text("runbooks.nearest") + "\n");
+        terminal().show(text("runbooks.nearest") + "\n");
         list(summaries(nearest), nearest);
       }
       return ExitCode.NO;
@@ -76,22 +76,14 @@ public final class RunbooksCommand extends LibraryCommand {
   }
 
   private void list(List<RunbookSummary> runbooks, List<Ranked> ranked) {
-    String head = text("runbooks.head") + (ranked.isEmpty() ? "" : "|" + text("runbooks.why"));
-    TextTable listing = new TextTable(head.split("\\|", -1), terminal().color());
+    TextTable listing = table("runbooks.head");
     for (int i = 0; i < runbooks.size(); i++) {
       RunbookSummary runbook = runbooks.get(i);
-      List<String> row =
-          new ArrayList<>(
-              List.of(
-                  runbook.id(),
-                  runbook.title(),
-                  runbook.category(),
-                  runbook.risk(),
-                  runbook.owner()));
+      listing.row(
+          runbook.id(), runbook.title(), runbook.category(), runbook.risk(), runbook.owner());
       if (!ranked.isEmpty()) {
-        row.add(ranked.get(i).because(terminal().language()));
+        listing.note(text("runbooks.because", ranked.get(i).because(terminal().language())));
       }
-      listing.row(row.toArray(String[]::new));
     }
     terminal().print(listing.text());
   }

@@ -57,10 +57,8 @@ abstract class DecisionCommand extends OneRunCommand {
     RunPage page = page(api);
     Question question = question(page);
     if (output == Output.text) {
-      RunText text =
-          new RunText(
-              new RunText.Style(terminal().language(), terminal().color(), terminal().zone()));
-      terminal().print(text.question(page.view(), question) + "\n");
+      RunText text = new RunText(terminal().runStyle(false));
+      terminal().show(text.question(page.view(), question) + "\n");
     }
     boolean toType = verdict() == Verdict.APPROVE && !question.confirm().isEmpty();
     String confirmation = toType ? typed() : "";

@@ -7,11 +7,15 @@ import dev.tasuki.protocol.api.StartRequest;
 import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(
     name = "plan",
-    description = "Shows a run's steps, approvers and rollback. Starts nothing.")
+    description = "Shows a run's changes, approvers and rollback. Starts nothing.")
 public final class PlanCommand extends NewRunCommand {
+
+  @Option(names = "--details", description = "Also lists every step, with its expressions.")
+  boolean details;
 
   @Override
   public ExitCode execute() {
@@ -27,6 +31,7 @@ public final class PlanCommand extends NewRunCommand {
                     Optional.empty(),
                     Optional.empty()),
                 PlanAnswer.class);
-    return print(reply, new PlanText(messages(), terminal().color())::whole);
+    PlanText text = new PlanText(messages(), terminal().color());
+    return print(reply, plan -> terminal().fitted(details ? text.whole(plan) : text.of(plan)));
   }
 }

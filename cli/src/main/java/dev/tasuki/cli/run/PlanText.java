@@ -1,6 +1,7 @@
 package dev.tasuki.cli.run;
 
 import dev.tasuki.cli.IndentedText;
+import dev.tasuki.cli.author.ChangesText;
 import dev.tasuki.cli.author.StepText;
 import dev.tasuki.cli.customise.SettingsText;
 import dev.tasuki.protocol.api.PlanAnswer;
@@ -11,10 +12,7 @@ import dev.tasuki.values.type.DurationText;
 import java.util.LinkedHashMap;
 import java.util.stream.Collectors;
 
-/**
- * A plan for users: where first, then what would change; or, whole, every step and who may pass the
- * gates.
- */
+/** A plan for users: where, what would change and who may approve; whole, also every step. */
 final class PlanText {
   private final Messages texts;
   private final IndentedText text;
@@ -27,8 +25,7 @@ final class PlanText {
   /** For the person who is about to start it. */
   String of(PlanAnswer plan) {
     where(plan);
-    text.head(texts.text(plan.changes().isEmpty() ? "plan.nothing" : "plan.changes"));
-    plan.changes().forEach(this::change);
+    new ChangesText(texts, text).write(plan.changes(), plan.steps());
     gates(plan);
     new SettingsText(texts.language(), text).write(plan.runbook(), plan.settings());
     open(plan);
@@ -37,15 +34,9 @@ final class PlanText {
 
   /** All that is known. */
   String whole(PlanAnswer plan) {
-    where(plan);
+    var _ = of(plan);
     text.head(texts.text("describe.steps"));
     new StepText(texts, text).write(plan.steps(), 1);
-    if (plan.changes().isEmpty()) {
-      text.head(texts.text("plan.nothing"));
-    }
-    gates(plan);
-    new SettingsText(texts.language(), text).write(plan.runbook(), plan.settings());
-    open(plan);
     return text.toString();
   }
 
@@ -85,7 +76,7 @@ final class PlanText {
             "plan.gate",
             clean(gate.step()),
             clean(gate.ask()),
-            clean(gate.risk()),
+            ChangesText.risk(gate.risk(), texts),
             clean(gate.target())));
     if (gate.nobody().isPresent()) {
       text.line(2, texts.text("plan.nobody", clean(gate.nobody().get())));
@@ -108,26 +99,6 @@ final class PlanText {
     gate.expires()
         .ifPresent(
             expires -> text.line(2, texts.text("plan.expires", DurationText.write(expires))));
-  }
-
-  private void change(PlanAnswer.Change change) {
-    String title = change.title().isEmpty() ? "" : ": " + clean(change.title());
-    text.line(
-        1,
-        clean(change.step())
-            + title
-            + " ["
-            + clean(change.action())
-            + ", "
-            + clean(change.risk())
-            + "]");
-    text.line(
-        2,
-        change
-            .gate()
-            .map(gate -> texts.text("describe.gate", clean(gate)))
-            .orElseGet(() -> texts.text("plan.unasked")));
-    text.line(2, texts.text("describe.undo", clean(change.undoText().in(texts.language()))));
   }
 
   private static String clean(String outside) {

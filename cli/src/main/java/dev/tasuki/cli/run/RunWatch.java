@@ -13,14 +13,17 @@ import java.time.Duration;
 /** Shows a run: once, or until it is over. */
 final class RunWatch {
   private static final Duration EVERY = Duration.ofSeconds(1);
+  private static final int MOST_TRIES = 120;
   private static final String FROM_THE_TOP = "\u001b[H\u001b[J";
 
   private final Api api;
   private final Terminal terminal;
   private final Output output;
   private final Messages texts;
+  private final boolean details;
 
-  RunWatch(Api api, Terminal terminal, Output output, Messages texts) {
+  RunWatch(Api api, Terminal terminal, Output output, Messages texts, boolean details) {
+    this.details = details;
     this.api = api;
     this.terminal = terminal;
     this.output = output;
@@ -36,7 +39,7 @@ final class RunWatch {
   ExitCode untilOver(String run) {
     String last = "";
     while (true) {
-      Api.Reply<RunPage> reply = page(run);
+      Api.Reply<RunPage> reply = last.isEmpty() ? page(run) : pageOnceItIsBack(run);
       RunPage page = reply.value();
       String text = output == Output.json ? reply.json() + "\n" : text(page);
       if (terminal.interactive() && output == Output.text) {
@@ -52,17 +55,34 @@ final class RunWatch {
     }
   }
 
+  /** A run outlives its worker and its starter, and so does watching it. */
+  private Api.Reply<RunPage> pageOnceItIsBack(String run) {
+    for (int tries = 1; ; tries++) {
+      try {
+        return page(run);
+      } catch (CliException e) {
+        if (e.code() != ExitCode.CANNOT_REACH || tries == MOST_TRIES) {
+          throw e;
+        }
+        if (tries == 1) {
+          terminal.complain(texts.text("watch.away"));
+        }
+        pause();
+      }
+    }
+  }
+
   private Api.Reply<RunPage> page(String run) {
     return api.get("runs/" + Api.encoded(run), RunPage.class);
   }
 
   private String text(RunPage page) {
-    RunText text =
-        new RunText(new RunText.Style(terminal.language(), terminal.color(), terminal.zone()));
-    return text.render(page.view(), page.yours(), terminal.clock().instant())
-        + "\n"
-        + texts.text("links", page.links().temporal())
-        + "\n";
+    RunText text = new RunText(terminal.runStyle(details));
+    return terminal.fitted(
+        text.render(page.view(), page.yours(), terminal.clock().instant())
+            + "\n"
+            + texts.text("links", page.links().temporal())
+            + "\n");
   }
 
   private void pause() {

@@ -10,9 +10,14 @@ public final class ShowCommand extends OneRunCommand {
   @Option(names = "--watch", description = "Shows every update until the run ends.")
   boolean watch;
 
+  @Option(
+      names = "--details",
+      description = "Shows every step, with the conditions that decided it.")
+  boolean details;
+
   @Override
   public ExitCode execute() {
-    RunWatch view = new RunWatch(api(), terminal(), output, messages());
+    RunWatch view = new RunWatch(api(), terminal(), output, messages(), details);
     if (watch) {
       return view.untilOver(run);
     }

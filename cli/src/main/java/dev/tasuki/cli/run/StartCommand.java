@@ -80,9 +80,9 @@ public final class StartCommand extends NewRunCommand {
     }
     Api.Reply<StartAnswer> reply = api.post("runs", request, StartAnswer.class);
     StartAnswer answer = reply.value();
-    print(reply, this::told);
+    print(reply, started -> terminal().fitted(told(started)));
     return watch
-        ? new RunWatch(api, terminal(), output, messages()).untilOver(answer.id())
+        ? new RunWatch(api, terminal(), output, messages(), false).untilOver(answer.id())
         : ExitCode.DONE;
   }
 
@@ -104,7 +104,7 @@ public final class StartCommand extends NewRunCommand {
     if (output == Output.json) {
       terminal().complain(text.stripTrailing());
     } else {
-      terminal().print(text);
+      terminal().show(text);
     }
   }
 

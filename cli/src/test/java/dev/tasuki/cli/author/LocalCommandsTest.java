@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.cli.CommandRun;
 import dev.tasuki.configuration.installation.Release;
+import dev.tasuki.runs.view.TerminalText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,29 @@ public class LocalCommandsTest {
     assertThat(run.out).contains("its trigger names KubeNodeNotReady");
     CommandRun near = CommandRun.of(Map.of(), "runbooks", "replacing", "broken", "nodes");
     assertThat(near.code).isEqualTo(1);
-    assertThat(near.out).contains("node-replace", "its name or title has replacing, nodes");
+    assertThat(near.out).contains("node-replace", "its name or title has replace, node");
+  }
+
+  @Test
+  void theReasonOfAMatchQuotesOnlyWholeWordsThatTheRunbookHas() {
+    assertThat(CommandRun.of(Map.of(), "runbooks", "pod", "exits", "with", "137").out)
+        .containsPattern("its name or title has pod, \"[a-z ]+\" \\(for \"137\"\\)")
+        .doesNotContainPattern("has [a-z, ]*137");
+    assertThat(CommandRun.of(Map.of("LANG", "ja_JP.UTF-8"), "runbooks", "証明書の期限が切れた").out)
+        .contains("一致: 証明書")
+        .doesNotContainPattern("(?<!証)明書");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"C", "ja_JP.UTF-8"})
+  void aDescriptionBeginsWithTheShortPlanAndNoRowIsWiderThanTheTerminal(String language) {
+    Map<String, String> narrow = Map.of("LANG", language, "COLUMNS", "60");
+    String described = CommandRun.of(narrow, "describe", "release-rollback").out;
+    assertThat(described)
+        .contains("kubernetes.rollout")
+        .doesNotContainPattern("\\$\\{|\\b(steps|vars|params|run)\\.[a-z]");
+    assertThat((described + CommandRun.of(narrow, "runbooks", "node").out).lines())
+        .allSatisfy(row -> assertThat(TerminalText.width(row)).as(row).isLessThanOrEqualTo(60));
   }
 
   @Test
@@ -81,12 +104,12 @@ public class LocalCommandsTest {
 
   @Test
   void aRunbookIsDescribedWithWhatItAsksChangesAndNeeds() {
-    CommandRun run = CommandRun.of(Map.of(), "describe", "node-replace");
+    CommandRun run = CommandRun.of(Map.of(), "describe", "node-replace", "--details");
     assertThat(run.code).isZero();
     assertThat(run.out)
         .contains("node (name, required)")
         .contains("patience (duration, default 5m)")
-        .contains("asks: Drain")
+        .containsSubsequence("May change:", "asks: Drain NODE", "Parameters", "Steps")
         .contains("undo: kubernetes.uncordon")
         .contains("aws: autoscaling:TerminateInstanceInAutoScalingGroup");
   }
@@ -180,7 +203,8 @@ public class LocalCommandsTest {
       })
   void runbooksWithEveryKindOfStepAreDescribed(String id) throws IOException {
     Path config = withTheSixRunbooks();
-    CommandRun run = CommandRun.of(Map.of(), "describe", id, "--config", config.toString());
+    CommandRun run =
+        CommandRun.of(Map.of(), "describe", id, "--details", "--config", config.toString());
     assertThat(run.code).as(run.err).isZero();
     assertThat(run.out).contains("Steps");
   }
@@ -332,6 +356,20 @@ public class LocalCommandsTest {
       assertThat(run.code).as(command).isZero();
       assertThat(run.out).contains("tasuki " + command);
     }
+  }
+
+  @Test
+  void aShortDescriptionShowsWhatTheSettingsSetAndWhere() throws IOException {
+    String settings =
+        """
+        shipped: [node-replace]
+        runbook-settings:
+          node-replace: { limits: { notReadyPercent: 40 } }
+        """;
+    Path config = Files.writeString(folder.resolve("tasuki.yml"), settings + PEOPLE);
+    assertThat(
+            CommandRun.of(Map.of(), "describe", "node-replace", "--config", config.toString()).out)
+        .contains("limits.notReadyPercent = 40 (default: 20), for all targets");
   }
 
   private Path withTheSixRunbooks() throws IOException {

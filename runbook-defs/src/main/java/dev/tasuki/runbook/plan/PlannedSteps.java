@@ -10,7 +10,6 @@ import dev.tasuki.runbook.definition.GuardUse;
 import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.Step;
-import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -20,16 +19,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Writes a runbook down line by line, in the order of the file, blocks copied in. */
 public final class PlannedSteps {
   private final PinnedRunbook runbook;
-  private final Function<Template, String> shown;
-  private final List<PlannedStep> lines = new ArrayList<>();
+  private final ShownTemplates shown;
+  private final List<PlannedStep> lines;
 
-  private PlannedSteps(PinnedRunbook runbook, Function<Template, String> shown) {
+  private PlannedSteps(PinnedRunbook runbook, ShownTemplates shown, List<PlannedStep> lines) {
+    this.lines = lines;
     this.runbook = runbook;
     this.shown = shown;
   }
@@ -39,8 +38,8 @@ public final class PlannedSteps {
    *
    * @param shown a template as far as it is known
    */
-  public static List<PlannedStep> of(PinnedRunbook runbook, Function<Template, String> shown) {
-    PlannedSteps planned = new PlannedSteps(runbook, shown);
+  public static List<PlannedStep> of(PinnedRunbook runbook, ShownTemplates shown) {
+    PlannedSteps planned = new PlannedSteps(runbook, shown, new ArrayList<>());
     planned.whole(runbook.definition().cover());
     for (Phase phase : runbook.definition().body()) {
       boolean named = phase.name() != PhaseName.STEPS;
@@ -54,9 +53,8 @@ public final class PlannedSteps {
   }
 
   /** The lines of one step of the runbook. */
-  public static List<PlannedStep> of(
-      PinnedRunbook runbook, Step.Leaf step, Function<Template, String> shown) {
-    PlannedSteps planned = new PlannedSteps(runbook, shown);
+  public static List<PlannedStep> of(PinnedRunbook runbook, Step.Leaf step, ShownTemplates shown) {
+    PlannedSteps planned = new PlannedSteps(runbook, shown, new ArrayList<>());
     planned.step(step, 0);
     return List.copyOf(planned.lines);
   }
@@ -71,8 +69,10 @@ public final class PlannedSteps {
   private void steps(List<Step> steps, int depth) {
     for (Step step : steps) {
       step(step, depth);
-      // A choice lists its children itself, under their cases.
-      if (!(step instanceof Step.Choose)) {
+      if (step instanceof Step.Block block) {
+        new PlannedSteps(runbook, shown.inside(block), lines).steps(block.children(), depth + 1);
+      } else if (!(step instanceof Step.Choose)) {
+        // A choice lists its children itself, under their cases.
         steps(step.children(), depth + 1);
       }
       lastly(step.cover().lastly(), depth + 1);
@@ -90,11 +90,7 @@ public final class PlannedSteps {
     switch (step) {
       case Step.Action action -> action(action, depth);
       case Step.Run run ->
-          add(
-              run,
-              depth,
-              Kind.RUN,
-              both(shown.apply(run.runbook()), run.mode().map(ChildMode::word)));
+          add(run, depth, Kind.RUN, both(shown.of(run.runbook()), run.mode().map(ChildMode::word)));
       case Step.Block block -> add(block, depth, Kind.BLOCK, List.of(block.block()));
       case Step.Group group -> add(group, depth, Kind.GROUP, List.of());
       case Step.Loop loop ->
@@ -106,7 +102,7 @@ public final class PlannedSteps {
       case Step.Parallel parallel -> add(parallel, depth, Kind.PARALLEL, List.of());
       case Step.Choose choose -> choose(choose, depth);
       case Step.Ask ask -> ask(ask, depth);
-      case Step.Wait pause -> add(pause, depth, Kind.WAIT, List.of(shown.apply(pause.time())));
+      case Step.Wait pause -> add(pause, depth, Kind.WAIT, List.of(shown.of(pause.time())));
       case Step.Set set ->
           set.values()
               .forEach((name, value) -> add(set, depth, Kind.SET, List.of(name, value.text())));
@@ -115,12 +111,12 @@ public final class PlannedSteps {
               check,
               depth,
               Kind.ASSERT,
-              List.of(check.condition().text(), shown.apply(check.message())));
+              List.of(check.condition().text(), shown.of(check.message())));
       case Step.Finish finish -> {
         List<String> words = new ArrayList<>();
         words.add(finish.outcome().word());
-        words.add(shown.apply(finish.message()));
-        finish.next().map(shown).ifPresent(words::add);
+        words.add(shown.of(finish.message()));
+        finish.next().map(shown::of).ifPresent(words::add);
         add(finish, depth, Kind.FINISH, words);
       }
     }
@@ -129,7 +125,7 @@ public final class PlannedSteps {
   private void choose(Step.Choose choose, int depth) {
     add(choose, depth, Kind.CHOOSE, List.of());
     for (Step.Case one : choose.cases()) {
-      mark(depth + 1, Kind.CASE, one.title().map(shown).orElse(""), one.when().text());
+      mark(depth + 1, Kind.CASE, one.title().map(shown::of).orElse(""), one.when().text());
       steps(one.steps(), depth + 2);
     }
     if (!choose.otherwise().isEmpty()) {
@@ -141,8 +137,8 @@ public final class PlannedSteps {
   private void ask(Step.Ask ask, int depth) {
     List<String> words = new ArrayList<>();
     words.add(String.join(", ", ask.who()));
-    words.add(shown.apply(ask.text()));
-    ask.within().map(shown).ifPresent(words::add);
+    words.add(shown.of(ask.text()));
+    ask.within().map(shown::of).ifPresent(words::add);
     add(ask, depth, Kind.ASK, words);
     for (FormField field : ask.fields()) {
       mark(
@@ -152,7 +148,7 @@ public final class PlannedSteps {
           field.parameter().name(),
           field.parameter().type().word());
     }
-    ask.checklist().forEach(item -> mark(depth + 1, Kind.CHECK, "", shown.apply(item)));
+    ask.checklist().forEach(item -> mark(depth + 1, Kind.CHECK, "", shown.of(item)));
   }
 
   private void action(Step.Action action, int depth) {
@@ -164,8 +160,8 @@ public final class PlannedSteps {
         .ifPresent(
             until -> {
               words.add(until.condition().text());
-              words.add(shown.apply(until.within()));
-              String stable = shown.apply(until.stable());
+              words.add(shown.of(until.within()));
+              String stable = shown.of(until.stable());
               if (!stable.equals("0s")) {
                 words.add(stable);
               }
@@ -232,7 +228,7 @@ public final class PlannedSteps {
         depth,
         kind,
         step.name(),
-        step.head().title().map(shown).orElse(""),
+        step.head().title().map(shown::of).orElse(""),
         words,
         step.head().when().map(when -> when.text()),
         step.cover(),
@@ -257,12 +253,12 @@ public final class PlannedSteps {
             words,
             when,
             called.risk(),
-            cover.target().map(shown),
-            cover.gate().map(Gate::ask).map(shown),
+            cover.target().map(shown::of),
+            cover.gate().map(Gate::ask).map(shown::of),
             called.undo(),
             called.noUndo().map(Text::english),
             called.calls(),
-            cover.allLocks().stream().map(shown).toList(),
+            cover.allLocks().stream().map(shown::of).toList(),
             cover.guards().stream().map(GuardUse::guard).toList(),
             called.noUndo().orElse(Text.EMPTY)));
   }

@@ -113,7 +113,7 @@ final class RunbookPage {
 
         %3$s
 
-        Target: %4$s. [Source](../../runbook-defs/library/%5$s/%1$s/%1$s.yaml). `tasuki describe %1$s` lists every step.
+        Target: %4$s. [Source](../../runbook-defs/library/%5$s/%1$s/%1$s.yaml). `tasuki describe %1$s --details` lists every step.
         """,
             """
         # %1$s: %2$s
@@ -122,7 +122,7 @@ final class RunbookPage {
 
         %3$s
 
-        対象: %4$s。[ソース](../../runbook-defs/library/%5$s/%1$s/%1$s.yaml)。全ステップは `tasuki describe %1$s` で確認できます。
+        対象: %4$s。[ソース](../../runbook-defs/library/%5$s/%1$s/%1$s.yaml)。全ステップは `tasuki describe %1$s --details` で確認できます。
         """)
         .formatted(
             it.id(),

@@ -35,7 +35,8 @@ final class NextCommand {
     view.forms().forEach(form -> commands.add(answer(view, form)));
     for (Held held : view.held()) {
       if (held.unknown()) {
-        commands.add(messages.text("next.look", held.path()));
+        commands.add(
+            messages.text("next.look", StepHeading.named(view, held.path(), messages.language())));
       } else if (Stopped.frozen(held) && Stopped.way(held).isEmpty()) {
         commands.add(messages.text("next.frozen", held.path(), COMMAND + "freezes"));
       } else {

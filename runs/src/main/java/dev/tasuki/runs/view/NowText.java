@@ -24,6 +24,33 @@ public final class NowText {
     return of(view, language, text -> LocalTimes.in(text, language, zone));
   }
 
+  /** The same for a terminal, where a step is named as in the tree below. */
+  static String byTitles(RunView view, Locale language, ZoneId zone) {
+    Messages messages = Messages.of(NowText.class, language);
+    Text now = view.nowText();
+    if (now.argumentOf("held-at-waits", 0).isPresent() && !view.held().isEmpty()) {
+      Held first = view.held().getFirst();
+      return messages.text(
+          "now.held",
+          StepHeading.named(view, first.path(), language),
+          String.join(", ", first.ways()));
+    }
+    boolean undoes = now.argumentOf("now.undoes", 0).isPresent();
+    if (!undoes && now.argumentOf("now.runs", 0).isEmpty()) {
+      return of(view, language, zone);
+    }
+    List<StepView> under = view.steps().stream().filter(NowText::underWay).toList();
+    if (under.isEmpty()) {
+      // The steps of a premise or a guard are not in the tree.
+      return messages.text("now.checks");
+    }
+    Text detail = under.getLast().detailInWords();
+    return messages.text(
+        undoes ? "now.undoes" : "now.runs",
+        StepHeading.text(under.getLast(), messages),
+        detail.isEmpty() ? "" : " · " + LocalTimes.in(detail, language, zone));
+  }
+
   private static String of(RunView view, Locale language, Function<Text, String> shown) {
     if (!language.getLanguage().equals("ja") || view.state() == RunState.PAUSED) {
       return shown.apply(view.nowText());

@@ -39,7 +39,7 @@ final class RunExtrasText {
             one ->
                 answers.row(
                     Cell.of(clock.apply(one.at())),
-                    Cell.of(one.path()),
+                    Cell.of(StepHeading.named(view, one.path(), style.language())),
                     Cell.of(
                         messages.text("answered." + one.what(), TerminalText.line(one.person()))),
                     Cell.of(said(one))));
@@ -86,7 +86,7 @@ final class RunExtrasText {
   }
 
   private void section(List<String> lines, String title, TextColumns table) {
-    List<String> rows = table.lines(INDENT, style.color());
+    List<String> rows = table.linesOrStacked(INDENT, style);
     if (!rows.isEmpty()) {
       lines.add("");
       lines.add(TerminalColour.BOLD.write(messages.text(title), style.color()));

@@ -40,6 +40,7 @@ public final class RunText {
   private final Messages messages;
   private final NextCommand next;
   private final ApprovalRequestText questions;
+  private final StepTreeText tree;
 
   /**
    * How a run is written.
@@ -47,12 +48,20 @@ public final class RunText {
    * @param language Japanese for {@code ja}, otherwise English
    * @param color whether escape sequences may be used; everything is said in words as well
    * @param zone of the times shown
+   * @param columns of the terminal, which decide the layout; {@link WrappedText} breaks long lines
+   * @param details whether every step is shown, with the conditions that decided it
    */
-  public record Style(Locale language, boolean color, ZoneId zone) {}
+  public record Style(Locale language, boolean color, ZoneId zone, int columns, boolean details) {
+    /** Without details, in lines of any length. */
+    public Style(Locale language, boolean color, ZoneId zone) {
+      this(language, color, zone, Integer.MAX_VALUE, false);
+    }
+  }
 
   public RunText(Style style) {
     this.style = style;
     this.messages = Messages.of(RunText.class, style.language());
+    this.tree = new StepTreeText(style);
     this.next = new NextCommand(messages);
     this.questions = new ApprovalRequestText(style, messages);
   }
@@ -78,7 +87,7 @@ public final class RunText {
 
   /** The step tree alone. */
   public String tree(RunView view, Instant now) {
-    return String.join("\n", steps(view, now)) + "\n";
+    return String.join("\n", tree.lines(view, now, at -> clock(view, at))) + "\n";
   }
 
   private String write(RunView view, Optional<List<String>> yours, Instant now) {
@@ -100,7 +109,7 @@ public final class RunText {
     }
     lines.add("");
     lines.add(TerminalColour.BOLD.write(messages.text("steps"), style.color()));
-    lines.addAll(steps(view, now));
+    lines.addAll(tree.lines(view, now, at -> clock(view, at)));
     lines.addAll(new RunExtrasText(style, messages).lines(view, at -> clock(view, at)));
     if (!view.notes().isEmpty()) {
       lines.add("");
@@ -115,7 +124,10 @@ public final class RunText {
     String times =
         messages.text("started", DAY_AND_CLOCK.format(view.started().atZone(style.zone())))
             + view.ended()
-                .map(end -> messages.text("ended", span(Duration.between(view.started(), end))))
+                .map(
+                    end ->
+                        messages.text(
+                            "ended", StepTreeText.span(Duration.between(view.started(), end))))
                 .orElse("");
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -169,7 +181,7 @@ public final class RunText {
     table.row(
         label("now"),
         new Cell(
-            TerminalText.line(NowText.of(view, style.language(), style.zone()), LONGEST_NOW),
+            TerminalText.line(NowText.byTitles(view, style.language(), style.zone()), LONGEST_NOW),
             ink(view.state())));
     table.row(label("waiting"), Cell.of(waiting(view)));
     List<String> commands = next.of(view, yours);
@@ -219,14 +231,21 @@ public final class RunText {
     }
     if (!view.held().isEmpty()) {
       Held first = view.held().getFirst();
-      return messages.text(Stopped.frozen(first) ? "waiting.frozen" : "waiting.held", first.path());
+      return messages.text(
+          Stopped.frozen(first) ? "waiting.frozen" : "waiting.held",
+          StepHeading.named(view, first.path(), style.language()));
     }
     return messages.text("waiting.nobody");
   }
 
   private List<String> held(RunView view, Held held) {
     List<String> lines = new ArrayList<>();
-    String title = messages.text("held", held.path(), clock(view, held.since()), held.code());
+    String title =
+        messages.text(
+            "held",
+            StepHeading.named(view, held.path(), style.language()),
+            clock(view, held.since()),
+            held.code());
     lines.add(TerminalColour.BAD.write(title, style.color()));
     lines.add(INDENT + said(held.whyText()));
     if (held.unknown()) {
@@ -238,7 +257,7 @@ public final class RunText {
         table.row(Cell.of(command), Cell.of(meaning(held, way, command)));
       }
     }
-    lines.addAll(table.lines(INDENT, style.color()));
+    lines.addAll(table.linesOrStacked(INDENT, style));
     return lines;
   }
 
@@ -256,50 +275,8 @@ public final class RunText {
     return (held.unknown() && ANSWERS.contains(way) ? "way.unknown." : "way.") + way;
   }
 
-  private List<String> steps(RunView view, Instant now) {
-    TextColumns table = new TextColumns();
-    for (StepView step : StepView.folded(view.steps())) {
-      String indent = INDENT.repeat(step.depth());
-      String title = TerminalText.line(step.title());
-      String last = step.path().substring(step.path().lastIndexOf('/') + 1);
-      table.row(
-          new Cell(
-              mark(step.state()) + " " + messages.text("step." + step.state().word()),
-              ink(step.state())),
-          Cell.of(indent + (title.isEmpty() ? last : title)),
-          new Cell(step.action().isEmpty() ? "" : step.action(), TerminalColour.FAINT),
-          Cell.of(step.started().map(at -> clock(view, at)).orElse("")),
-          Cell.of(took(step, now)),
-          Cell.of(detail(view, step)));
-    }
-    return table.lines(INDENT, style.color());
-  }
-
-  private String detail(RunView view, StepView step) {
-    List<String> parts = new ArrayList<>();
-    if (!step.detail().isEmpty()) {
-      parts.add(said(step.detailText()));
-    }
-    view.changes().stream()
-        .filter(change -> change.path().equals(step.path()) && !change.approvedBy().isEmpty())
-        .findFirst()
-        .ifPresent(
-            change ->
-                parts.add(messages.text("step.approved", String.join(", ", change.approvedBy()))));
-    if (step.attempts() > 1) {
-      parts.add(messages.text("step.attempts", step.attempts()));
-    }
-    return String.join("; ", parts);
-  }
-
   private String said(Text text) {
     return TerminalText.line(LocalTimes.in(text, style.language(), style.zone()));
-  }
-
-  private static String took(StepView step, Instant now) {
-    return step.started()
-        .map(from -> span(Duration.between(from, step.ended().orElse(now))))
-        .orElse("");
   }
 
   private String clock(RunView view, Instant at) {
@@ -310,53 +287,12 @@ public final class RunText {
     return (sameDay ? CLOCK : DAY_AND_CLOCK).format(at.atZone(style.zone()));
   }
 
-  private static String span(Duration duration) {
-    long seconds = Math.max(0, duration.toSeconds());
-    if (seconds < 60) {
-      return seconds + "s";
-    }
-    long minutes = seconds / 60;
-    if (minutes < 60) {
-      return minutes + "m" + twoDigits(seconds % 60) + "s";
-    }
-    long hours = minutes / 60;
-    return hours < 24
-        ? hours + "h" + twoDigits(minutes % 60) + "m"
-        : hours / 24 + "d" + twoDigits(hours % 24) + "h";
-  }
-
-  private static String twoDigits(long number) {
-    return number < 10 ? "0" + number : Long.toString(number);
-  }
-
   private static TerminalColour ink(RunState state) {
     return switch (state) {
       case RUNNING, UNDOING -> TerminalColour.BUSY;
       case WAITING, PAUSED -> TerminalColour.WAITING;
       case DONE, NO_ACTION, HANDED_OVER -> TerminalColour.GOOD;
       case HELD, REFUSED, FAILED, DENIED, ABORTED, TERMINATED, TIMED_OUT -> TerminalColour.BAD;
-    };
-  }
-
-  private static TerminalColour ink(StepState state) {
-    return switch (state) {
-      case PENDING, SKIPPED, NOT_RUN -> TerminalColour.FAINT;
-      case WAITING -> TerminalColour.WAITING;
-      case RUNNING -> TerminalColour.BUSY;
-      case DONE -> TerminalColour.GOOD;
-      case FAILED, TIMED_OUT, DENIED, UNKNOWN, HELD -> TerminalColour.BAD;
-    };
-  }
-
-  private static String mark(StepState state) {
-    return switch (state) {
-      case PENDING -> "·";
-      case WAITING, UNKNOWN -> "?";
-      case RUNNING -> ">";
-      case DONE -> "✓";
-      case SKIPPED, NOT_RUN -> "-";
-      case FAILED, TIMED_OUT, DENIED -> "✗";
-      case HELD -> "!";
     };
   }
 }

@@ -48,8 +48,8 @@ public final class StartCommandLine {
     };
   }
 
-  /** What a terminal would not show as it is needs {@code $'…'}, which bash and zsh read. */
-  private static String quoted(String word) {
+  /** One word for a shell. What a terminal would not show needs {@code $'…'} of bash and zsh. */
+  public static String quoted(String word) {
     if (PLAIN.matcher(word).matches()) {
       return word;
     }

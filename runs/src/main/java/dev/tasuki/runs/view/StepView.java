@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * One line of the step tree.
@@ -41,7 +42,19 @@ public record StepView(
   /** Whether nobody has named it, and nothing is wrong with it: users need not see it. */
   public boolean quiet() {
     boolean untitled = title.isEmpty() || title.equals(path);
-    return untitled && action.isEmpty() && UNNAMED.matcher(path).find() && !state.bad();
+    return untitled && action.isEmpty() && unnamed() && !state.bad();
+  }
+
+  boolean unnamed() {
+    return UNNAMED.matcher(path).find();
+  }
+
+  /** Its detail, unless that only quotes a condition of the runbook. */
+  public Text detailInWords() {
+    return Stream.of("run.since", "chosen", "run.not-yet")
+            .anyMatch(key -> detailText.argumentOf(key, 0).isPresent())
+        ? Text.EMPTY
+        : detailText;
   }
 
   /** These steps without the inside of each block that has not begun or was skipped. */

@@ -38,6 +38,28 @@ final class TextColumns {
     return lines;
   }
 
+  boolean fits(String indent, int columns) {
+    return lines(indent, false).stream().allMatch(line -> TerminalText.width(line) <= columns);
+  }
+
+  /** Where the rows are too wide, each cell has a line, below the first of its row. */
+  List<String> linesOrStacked(String indent, RunText.Style style) {
+    if (fits(indent, style.columns())) {
+      return lines(indent, style.color());
+    }
+    List<String> lines = new ArrayList<>();
+    for (List<Cell> row : rows) {
+      for (int column = 0; column <= lastWritten(row); column++) {
+        Cell cell = row.get(column);
+        if (!cell.text().isEmpty()) {
+          lines.add(
+              indent + (column == 0 ? "" : "  ") + cell.ink().write(cell.text(), style.color()));
+        }
+      }
+    }
+    return lines;
+  }
+
   private static int lastWritten(List<Cell> row) {
     int last = row.size() - 1;
     while (last > 0 && row.get(last).text().isEmpty()) {

@@ -13,6 +13,7 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Arrays;
@@ -246,6 +247,42 @@ class RunTextTest {
         .contains("./tasuki answer 7f3ak29q5d pick nodes=VALUE --checked")
         .contains("@sre, to answer pick")
         .contains("prod-a/nodes  waited for");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en, 60", "en, 80", "ja, 60", "ja, 80"})
+  void noRowIsWiderThanTheTerminal(Locale language, int columns) {
+    RunText text = new RunText(new RunText.Style(language, true, ZoneOffset.UTC, columns, false));
+    assertThat(
+            WrappedText.of(text.render(asking(), NOW) + text.render(held(), NOW), columns).lines())
+        .allSatisfy(row -> assertThat(WrappedText.width(row)).as(row).isLessThanOrEqualTo(columns));
+  }
+
+  private static StepView step(
+      String path, int depth, String kind, String title, StepState state, Text detail) {
+    Optional<Instant> never = Optional.empty();
+    return new StepView(
+        path, depth, kind, title, "", state, detail.english(), 0, never, never, detail);
+  }
+
+  @Test
+  void theTreeTellsStepsByTheirTitlesAndShowsConditionsOnlyWithDetails() {
+    Text since = Text.of("run.since", "size(vars.fixes) == 0");
+    List<StepView> steps =
+        List.of(
+            step("assert-1", 0, "assert", "assert-1", StepState.DONE, Text.EMPTY),
+            step("nothing", 0, "finish", "nothing", StepState.SKIPPED, since),
+            step("choose-1", 0, "choose", "choose-1", StepState.DONE, Text.of("chosen", "a == b")),
+            step("aws", 1, "block", "Ask AWS", StepState.SKIPPED, since),
+            step("fix/assert-2", 0, "assert", "", StepState.HELD, Text.literal("Pods are left.")));
+    RunView view = view("", RunState.HELD, List.of(), "", List.of(), List.of(), steps);
+
+    assertThat(english(ZoneOffset.UTC).tree(view, NOW).replaceAll("(?<=\\S) +", " "))
+        .isEqualTo("  - skipped Ask AWS\n  ! held a check Pods are left.\n");
+    assertThat(
+            new RunText(new RunText.Style(Locale.ENGLISH, false, ZoneOffset.UTC, 200, true))
+                .tree(view, NOW))
+        .contains("assert-1", "since size(vars.fixes) == 0 does not hold");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.demo;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.DecisionRequest;
@@ -77,7 +78,7 @@ final class Demo {
     screen.line(messages.text("answer", run, sandbox.slack().url(), approveCommand(sandbox, run)));
     RunView end = follow(run, barrier);
     timings.add(messages.text("timing.run"), begin);
-    timings.addSteps(end);
+    timings.addSteps(screen.steps().headings(end));
     Await.until(
         AFTERMATH,
         () -> evidence.checks(sandbox, end, workerKilled).stream().allMatch(Evidence.Check::holds));
@@ -179,7 +180,8 @@ final class Demo {
     view.say(
         answer.status() == 200
             ? messages.text("approved", DemoPerson.HANAKO)
-            : messages.text("refused", answer.body()));
+            : messages.text(
+                "refused", Json.read(answer.body(), JsonNode.class).path("detail").asText()));
   }
 
   /** Empty while the run cannot be looked at, as between two workers. */
@@ -192,7 +194,7 @@ final class Demo {
       if (e.error() == RunbookError.STARTER_UNREACHABLE) {
         if (System.nanoTime() - lastSeen > WORTH_A_WORD.toNanos()) {
           lastSeen = System.nanoTime();
-          view.say(messages.text("unseen", String.valueOf(e.getMessage())));
+          view.say(messages.text("unseen"));
         }
         return Optional.empty();
       }
@@ -229,7 +231,7 @@ final class Demo {
     checks.forEach(check -> screen.check(check.holds(), check.key(), check.found()));
     screen.line("");
     screen.line(messages.text("summary.timings"));
-    screen.out().print(timings.text());
+    screen.line(timings.text().stripTrailing());
     long bytes = sandbox.processes().stream().mapToLong(ChildProcess::residentBytes).sum();
     screen.line(messages.text("summary.memory", Long.toString(bytes / (1024 * 1024))));
     screen.line("");

@@ -1,11 +1,12 @@
 package dev.tasuki.sandbox.demo;
 
+import dev.tasuki.configuration.installation.TerminalSize;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.RunView.Question;
-import dev.tasuki.runs.view.StepView;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.view.StepHeading;
+import dev.tasuki.runs.view.StepState;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,14 +21,17 @@ final class LiveView {
 
   LiveView(Screen screen) {
     this.screen = screen;
-    this.drawing = new RedrawnText(screen.out(), RedrawnText.Size::ofThisTerminal);
+    this.drawing =
+        new RedrawnText(
+            screen.out(), () -> TerminalSize.ofThisProcess().orElse(new TerminalSize(24, 80)));
     this.text = screen.runText();
   }
 
   /** Shows the run as it is now. */
   void show(RunPage page) {
     if (screen.live()) {
-      drawing.draw(text.render(page.view(), page.yours(), Instant.now()), shape(page.view()));
+      drawing.draw(
+          screen.fitted(text.render(page.view(), page.yours(), Instant.now())), shape(page.view()));
     } else {
       changes(page.view());
     }
@@ -49,11 +53,11 @@ final class LiveView {
   }
 
   private void changes(RunView view) {
-    for (StepView step : StepView.folded(view.steps())) {
-      String detail = TerminalText.line(step.detail());
-      String state = step.state().word() + (detail.isEmpty() ? "" : ": " + detail);
-      if (!state.equals(shownSteps.put(step.path(), state)) && !state.equals("pending")) {
-        screen.line("  ".repeat(step.depth() + 1) + step.path() + "  " + state);
+    for (StepHeading heading : screen.steps().headings(view)) {
+      String line = screen.steps().progress(view, heading);
+      if (!line.equals(shownSteps.put(heading.step().path(), line))
+          && heading.step().state() != StepState.PENDING) {
+        screen.line(line);
       }
     }
     for (Question question : view.questions()) {

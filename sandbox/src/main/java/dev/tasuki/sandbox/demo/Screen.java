@@ -1,7 +1,10 @@
 package dev.tasuki.sandbox.demo;
 
 import dev.tasuki.configuration.installation.CommandName;
+import dev.tasuki.configuration.installation.TerminalSize;
 import dev.tasuki.runs.view.RunText;
+import dev.tasuki.runs.view.StepTreeText;
+import dev.tasuki.runs.view.WrappedText;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.TerminalLanguage;
 import java.io.Console;
@@ -18,7 +21,7 @@ import java.util.Optional;
  * @param live whether text may be drawn over; otherwise every line stays
  * @param color whether escape sequences for colours may be used
  */
-record Screen(PrintStream out, boolean live, boolean color, Locale language) {
+record Screen(PrintStream out, boolean live, boolean color, Locale language, int columns) {
   /** This process's own terminal, if it is one. */
   static Screen of(Map<String, String> environment, PrintStream out) {
     boolean terminal =
@@ -29,7 +32,8 @@ record Screen(PrintStream out, boolean live, boolean color, Locale language) {
         new PrintStream(out, true, StandardCharsets.UTF_8),
         terminal,
         color,
-        TerminalLanguage.of(environment));
+        TerminalLanguage.of(environment),
+        TerminalSize.columns(environment, terminal));
   }
 
   Messages messages() {
@@ -37,7 +41,15 @@ record Screen(PrintStream out, boolean live, boolean color, Locale language) {
   }
 
   RunText runText() {
-    return new RunText(new RunText.Style(language, color, ZoneId.systemDefault()));
+    return new RunText(style());
+  }
+
+  StepTreeText steps() {
+    return new StepTreeText(style());
+  }
+
+  private RunText.Style style() {
+    return new RunText.Style(language, color, ZoneId.systemDefault(), columns, false);
   }
 
   void check(boolean holds, String key, Object found) {
@@ -45,6 +57,10 @@ record Screen(PrintStream out, boolean live, boolean color, Locale language) {
   }
 
   void line(String text) {
-    out.println(CommandName.in(text));
+    out.println(fitted(text));
+  }
+
+  String fitted(String text) {
+    return WrappedText.of(CommandName.in(text), columns);
   }
 }

@@ -1,9 +1,10 @@
 package dev.tasuki.sandbox.demo;
 
-import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepView;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
 
@@ -18,12 +19,13 @@ final class Timings {
   }
 
   /** The steps of the run that took long enough to be told. */
-  void addSteps(RunView view) {
-    for (StepView step : view.steps()) {
+  void addSteps(List<StepHeading> steps) {
+    for (StepHeading heading : steps) {
+      StepView step = heading.step();
       if (step.started().isPresent() && step.ended().isPresent()) {
         Duration took = Duration.between(step.started().get(), step.ended().get());
         if (took.compareTo(WORTH_TELLING) > 0) {
-          parts.put("  ".repeat(step.depth() + 1) + step.path(), took);
+          parts.put("  ".repeat(heading.depth() + 1) + heading.text(), took);
         }
       }
     }

@@ -9,6 +9,7 @@ import dev.tasuki.runbook.testing.RunbookTestAlert;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.TerminalText;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -109,7 +111,7 @@ final class ScenarioRun {
         audience.tell(
             "finding",
             TerminalText.line(
-                (run.state() == RunState.DONE ? run.result() : run.nowText()).english()));
+                (run.state() == RunState.DONE ? run.result() : run.nowText()).in(language())));
         if (run.state().good()) {
           run = execute(run);
         }
@@ -239,7 +241,7 @@ final class ScenarioRun {
       }
       if (held.unknown() && barriers.stream().anyMatch(Barrier::reached) && inDoubt.isEmpty()) {
         inDoubt = held.path();
-        audience.tell("happened", DemoPerson.HANAKO, inDoubt);
+        audience.tell("happened", DemoPerson.HANAKO, StepHeading.named(run, inDoubt, language()));
       }
       if (!held.unknown() || !held.path().equals(inDoubt)) {
         return false;
@@ -275,6 +277,10 @@ final class ScenarioRun {
     var _ = Await.until(SETTLING, () -> restorable().equals(before));
     List<Object> after = restorable();
     check("restored", after.equals(before), before + " → " + after);
+  }
+
+  private Locale language() {
+    return audience.readsEnglish() ? Locale.ENGLISH : Locale.JAPANESE;
   }
 
   private List<Object> restorable() {

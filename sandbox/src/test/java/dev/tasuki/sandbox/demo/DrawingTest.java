@@ -2,7 +2,7 @@ package dev.tasuki.sandbox.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.sandbox.demo.RedrawnText.Size;
+import dev.tasuki.configuration.installation.TerminalSize;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class DrawingTest {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final RedrawnText drawing =
-      new RedrawnText(new PrintStream(bytes, true, StandardCharsets.UTF_8), () -> new Size(5, 10));
+      new RedrawnText(
+          new PrintStream(bytes, true, StandardCharsets.UTF_8), () -> new TerminalSize(5, 10));
 
   @Test
   void aTextIsDrawnOverItsFormerSelf() {
@@ -52,9 +53,9 @@ class DrawingTest {
 
   @Test
   void aTerminalThatDoesNotTellItsSizeHasTheUsualOne() {
-    assertThat(Size.parse("50 160\n")).isEqualTo(new Size(50, 160));
-    assertThat(Size.parse("0 0\n")).isEqualTo(new Size(24, 80));
-    assertThat(Size.parse("")).isEqualTo(new Size(24, 80));
+    assertThat(TerminalSize.parse("50 160\n")).contains(new TerminalSize(50, 160));
+    assertThat(TerminalSize.parse("0 0\n")).isEmpty();
+    assertThat(TerminalSize.parse("")).isEmpty();
   }
 
   private String written() {

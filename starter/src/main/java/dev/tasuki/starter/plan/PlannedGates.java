@@ -10,19 +10,18 @@ import dev.tasuki.protocol.policy.GatePolicies;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.Step;
-import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.outline.AnswerUse;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.PlannedSteps;
+import dev.tasuki.runbook.plan.ShownTemplates;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Says of the gates of a runbook who may pass them, by the policy that the worker asks too. */
@@ -43,7 +42,7 @@ public final class PlannedGates {
    * @param requester who asks for the run, and therefore approves none of them
    */
   public List<Question> of(
-      PinnedRunbook runbook, Target place, String requester, Function<Template, String> shown) {
+      PinnedRunbook runbook, Target place, String requester, ShownTemplates shown) {
     return of(runbook, place, requester, Optional.empty(), shown);
   }
 
@@ -53,7 +52,7 @@ public final class PlannedGates {
       Target place,
       String requester,
       Optional<String> severity,
-      Function<Template, String> shown) {
+      ShownTemplates shown) {
     List<Question> questions = new ArrayList<>();
     List<PlacedStep> placedSteps = Outline.of(runbook.definition()).placedSteps();
     for (PlacedStep placed : placedSteps) {
@@ -99,20 +98,23 @@ public final class PlannedGates {
       Target place,
       String requester,
       Optional<String> severity,
-      Function<Template, String> shown,
+      ShownTemplates shown,
       PlacedStep placed,
       Gate gate,
       Risk risk) {
     Optional<String> written =
         placed.outwards().stream()
-            .flatMap(around -> around.step().cover().target().stream())
-            .findFirst()
-            .map(shown);
+            .flatMap(around -> around.step().cover().target().map(shown.at(around)::of).stream())
+            .findFirst();
     Optional<Target> target = written.isEmpty() ? Optional.of(place) : targets.named(written.get());
     String where = written.orElse(place.name());
     if (target.isEmpty()) {
       return nobody(
-          placed, shown.apply(gate.ask()), risk, where, "its target is known only when it runs");
+          placed,
+          shown.at(placed).of(gate.ask()),
+          risk,
+          where,
+          "its target is known only when it runs");
     }
     try {
       GatePolicy policy =
@@ -126,7 +128,7 @@ public final class PlannedGates {
                   severity));
       return new Question(
           placed.step().name(),
-          shown.apply(gate.ask()),
+          shown.at(placed).of(gate.ask()),
           risk.word(),
           where,
           policy.approvals(),
@@ -140,7 +142,7 @@ public final class PlannedGates {
     } catch (RunbookException e) {
       return nobody(
           placed,
-          shown.apply(gate.ask()),
+          shown.at(placed).of(gate.ask()),
           risk,
           where,
           Optional.ofNullable(e.getMessage()).orElse(e.error().id()));

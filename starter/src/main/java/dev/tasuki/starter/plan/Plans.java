@@ -1,48 +1,26 @@
 package dev.tasuki.starter.plan;
 
-import dev.tasuki.catalogue.Inverse;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.PlanAnswer;
-import dev.tasuki.protocol.api.PlanAnswer.Change;
+import dev.tasuki.protocol.plan.PlannedChanges;
 import dev.tasuki.record.Target;
-import dev.tasuki.runbook.definition.Gate;
-import dev.tasuki.runbook.definition.Step;
-import dev.tasuki.runbook.definition.Template;
-import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.expression.Bindings;
-import dev.tasuki.runbook.expression.Expressions;
-import dev.tasuki.runbook.outline.Outline;
-import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parameter.ParameterValues;
-import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedSteps;
-import dev.tasuki.starter.text.Bounded;
-import dev.tasuki.values.message.Text;
-import java.util.ArrayList;
+import dev.tasuki.runbook.plan.ShownTemplates;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** Says what a start would change and ask, as far as that is known without looking. */
 public final class Plans {
-  private static final int LONGEST = 300;
-  private static final Pattern CODE = Pattern.compile("\\$\\{([^}]*)}");
-
-  private final PinnedRunbook runbook;
-  private final Bindings bindings;
-
-  private Plans(PinnedRunbook runbook, Bindings bindings) {
-    this.runbook = runbook;
-    this.bindings = bindings;
-  }
+  private Plans() {}
 
   /** The approval requests of a runbook, and who may answer them. */
   public interface Gates {
-    List<PlanAnswer.Question> of(PinnedRunbook runbook, Function<Template, String> shown);
+    List<PlanAnswer.Question> of(PinnedRunbook runbook, ShownTemplates shown);
   }
 
   /**
@@ -77,16 +55,16 @@ public final class Plans {
                         target.id().orElse(""),
                         "eks",
                         target.eks().orElse("")))));
-    Plans plans = new Plans(changing, bindings);
+    KnownText inWords = KnownText.inWords(bindings);
     return new PlanAnswer(
         runbook.definition().id(),
         runbook.definition().title(),
         runbook.digest(),
         target,
         parameters,
-        plans.changes(),
-        PlannedSteps.of(runbook, plans::shown),
-        gates.of(runbook, plans::shown),
+        PlannedChanges.of(changing, inWords),
+        PlannedSteps.of(runbook, KnownText.withExpressions(bindings)),
+        gates.of(runbook, inWords),
         open,
         runbook.allSettings());
   }
@@ -94,57 +72,5 @@ public final class Plans {
   /** Whether whoever executes it types the name of its target: in production a yes is too quick. */
   public static boolean needsTypedTarget(PlanAnswer plan) {
     return plan.target().isPlace() && plan.target().environment().equals("production");
-  }
-
-  private List<Change> changes() {
-    List<Change> changes = new ArrayList<>();
-    for (PlacedStep placed : Outline.of(runbook.definition()).placedSteps()) {
-      if (placed.step() instanceof Step.Action action && !placed.unwinding()) {
-        ActionFacts facts = runbook.facts(action.action(), action.with());
-        if (facts.risk().changes()) {
-          changes.add(change(placed, action, facts));
-        }
-      }
-    }
-    return changes;
-  }
-
-  private Change change(PlacedStep placed, Step.Action action, ActionFacts facts) {
-    Text undo = undo(action, facts);
-    return new Change(
-        action.name(),
-        action.head().title().map(this::shown).or(action::awsOperation).orElse(""),
-        action.action(),
-        PlannedSteps.risk(action, facts).word(),
-        placed.gated().flatMap(gated -> gated.step().gate()).map(Gate::ask).map(this::shown),
-        undo.english(),
-        undo);
-  }
-
-  private Text undo(Step.Action action, ActionFacts facts) {
-    if (action.undo().isPresent()) {
-      return switch (action.undo().get()) {
-        case Undo.None none -> Text.of("none", Bounded.line(none.why(), LONGEST));
-        case Undo.BySteps steps ->
-            Text.literal(String.join(", ", steps.steps().stream().map(Step::name).toList()));
-      };
-    }
-    return switch (facts.inverse()) {
-      case Inverse.ByAction inverse -> Text.literal(inverse.action());
-      case Inverse.NotNeeded reason ->
-          Text.of("none", Text.unkeyed(Bounded.line(reason.why(), LONGEST)));
-      case Inverse.Unknown _ -> Text.of("none.2");
-    };
-  }
-
-  /** A template with what is known; what only the run will know stands in angle brackets. */
-  private String shown(Template template) {
-    String text;
-    try {
-      text = Expressions.text(template, bindings);
-    } catch (RunbookException e) {
-      text = CODE.matcher(template.text()).replaceAll("<$1>");
-    }
-    return Bounded.line(text, LONGEST);
   }
 }

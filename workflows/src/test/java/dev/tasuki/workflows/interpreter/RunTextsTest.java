@@ -36,6 +36,15 @@ final class RunTextsTest {
     return new RunText(new RunText.Style(JAPANESE, false, TOKYO)).render(view, World.BEGIN);
   }
 
+  @Test
+  void anItemOfALoopIsToldByWhatNamesItAndNeverAsJson() {
+    String causes = "[{'kind': 'selector', 'object': 'Service/api'}, {'kind': 'quota'}]";
+    String shown =
+        terminal(
+            sent(World.of(SampleSteps.each("fixes", causes, 2, 1, SampleSteps.pause("1h"))).go()));
+    assertThat(shown).containsSubsequence("  Service/api", "  項目 2").doesNotContain("{", "fixes.0");
+  }
+
   private static World refusing(String message, OnFailure then) {
     return World.of(
             new Step.Assert(head("check", then), new Expression("false"), new Template(message)))

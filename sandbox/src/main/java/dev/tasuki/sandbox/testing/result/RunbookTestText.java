@@ -94,7 +94,7 @@ public final class RunbookTestText {
         INDENT.repeat(2)
             + messages.text("tree", TerminalText.line(NowText.of(view, messages.language()))));
     Instant end = view.ended().orElse(view.started());
-    new RunText(new RunText.Style(language, color, ZoneOffset.UTC))
+    new RunText(new RunText.Style(language, color, ZoneOffset.UTC, Integer.MAX_VALUE, true))
         .tree(view, end)
         .lines()
         .forEach(line -> lines.add(INDENT.repeat(2) + line));

@@ -256,7 +256,7 @@ public final class Run extends Outbox {
     String name = node.path.isEmpty() ? runbook.definition().title() : node.path;
     if (node.item()) {
       List<Object> items = node.parent.flatMap(loop -> step(loop).items).orElse(List.of());
-      return cut(name + " " + ValueText.of(items.get(node.part)), SUMMARY_CHARACTERS);
+      return cut((name + " " + ValueText.nameOf(items.get(node.part))).strip(), SUMMARY_CHARACTERS);
     }
     if (!(node.step instanceof Step.Action)) {
       return name;

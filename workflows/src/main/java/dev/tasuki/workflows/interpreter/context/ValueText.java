@@ -6,8 +6,11 @@ import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Durations and values as users write them. */
 public final class ValueText {
@@ -20,6 +23,25 @@ public final class ValueText {
   /** A JSON value as it is typed on a command line. */
   public static String of(Object json) {
     return StartCommandLine.typed(json);
+  }
+
+  /** An item of a loop in a label. A record is told by the field that names it, never as JSON. */
+  static String nameOf(Object item) {
+    return switch (item) {
+      case Map<?, ?> fields ->
+          Stream.of("object", "name", "id", "key", "title")
+              .flatMap(field -> Stream.ofNullable(fields.get(field)))
+              .map(ValueText::nameOf)
+              .filter(name -> !name.isEmpty())
+              .findFirst()
+              .orElse("");
+      case List<?> parts ->
+          parts.stream()
+              .map(ValueText::nameOf)
+              .filter(name -> !name.isEmpty())
+              .collect(Collectors.joining(","));
+      default -> of(item);
+    };
   }
 
   /** Such as {@code 2 members of @sre and @dba or @csirt}. */

@@ -1,0 +1,22 @@
+package dev.tasuki.runbook.plan;
+
+import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.runbook.outline.PlacedStep;
+
+/** How a plan writes the templates of a runbook, or of one of its blocks. */
+@FunctionalInterface
+public interface ShownTemplates {
+  String of(Template template);
+
+  /** For the steps of a block that is called here, which has parameters of its own. */
+  default ShownTemplates inside(Step.Block block) {
+    return this;
+  }
+
+  /** For the own keys of a step, at any depth of the runbook. */
+  default ShownTemplates at(PlacedStep step) {
+    return Outline.block(step).map(call -> at(call).inside((Step.Block) call.step())).orElse(this);
+  }
+}

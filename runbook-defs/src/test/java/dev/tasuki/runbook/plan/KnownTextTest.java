@@ -1,0 +1,72 @@
+package dev.tasuki.runbook.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.check.FilesChecker;
+import dev.tasuki.runbook.expression.Bindings;
+import dev.tasuki.runbook.outline.Outline;
+import dev.tasuki.values.yaml.SourceText;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class KnownTextTest {
+  private static final String RUNBOOK =
+      """
+      runbook: outer
+      title: Outer
+      category: node
+      owner: "@sre"
+      target: none
+      parameters:
+        name: { type: name, description: A name }
+        nodePool: { type: name, description: A pool }
+      steps:
+        - { id: a, title: "${params.name} for ${run.id}", run: inner, with: { name: "${params.nodePool}", why: "${run.id}" } }
+      """;
+  private static final String BLOCK =
+      """
+      block: inner
+      title: Inner
+      parameters:
+        name: { type: name, description: A name }
+        why: { type: string, description: A reason }
+        time: { type: duration, default: 90s, description: A time }
+      steps:
+        - { id: b, title: "${params.name}, ${params.why}, ${params.time}", wait: 1s }
+      """;
+
+  private static CheckedRunbook runbook() {
+    FilesChecker.Checked checked =
+        FilesChecker.check(
+            List.of(List.of(new SourceText("a.yaml", RUNBOOK), new SourceText("b.yaml", BLOCK))),
+            StandardCatalogue.get());
+    assertThat(checked.runbooks()).as("%s", checked.problems()).hasSize(1);
+    return checked.runbooks().firstEntry().getValue();
+  }
+
+  private static List<String> titles(KnownText known) {
+    return Outline.of(runbook().definition()).placedSteps().stream()
+        .flatMap(
+            placed ->
+                placed.step().head().title().map(title -> known.at(placed).of(title)).stream())
+        .toList();
+  }
+
+  @Test
+  void aBlockIsToldWithWhatItsCallerGivesAndNotWithTheRunsParameterOfTheSameName() {
+    Bindings start = Bindings.of(Map.of("params", Map.of("name", "n1", "nodePool", "web")));
+    assertThat(titles(KnownText.inWords(start))).containsExactly("n1 for …", "web, WHY, 1m30s");
+    assertThat(PlannedSteps.of(runbook().pin(), KnownText.withExpressions(start)))
+        .extracting(PlannedStep::title)
+        .containsExactly("n1 for <run.id>", "web, <params.why>, 1m30s");
+  }
+
+  @Test
+  void beforeAnyStartAParameterStandsInCapitals() {
+    assertThat(titles(KnownText.beforeAnyStart()))
+        .containsExactly("NAME for …", "NODE_POOL, WHY, 1m30s");
+  }
+}

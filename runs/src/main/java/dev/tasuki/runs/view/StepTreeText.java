@@ -1,0 +1,146 @@
+package dev.tasuki.runs.view;
+
+import dev.tasuki.runs.view.TextColumns.Cell;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** The steps of a run for a terminal: as a tree, or one by one as the lines of a log. */
+public final class StepTreeText {
+  private static final String INDENT = "  ";
+
+  private final RunText.Style style;
+  private final Messages messages;
+
+  public StepTreeText(RunText.Style style) {
+    this.style = style;
+    this.messages = Messages.of(StepTreeText.class, style.language());
+  }
+
+  /** The steps that are shown. */
+  public List<StepHeading> headings(RunView view) {
+    if (!style.details()) {
+      return StepHeading.of(view.steps(), style.language());
+    }
+    return StepView.folded(view.steps()).stream()
+        .map(
+            step ->
+                new StepHeading(
+                    step,
+                    step.depth(),
+                    step.title().isEmpty()
+                        ? step.path().substring(step.path().lastIndexOf('/') + 1)
+                        : TerminalText.line(step.title())))
+        .toList();
+  }
+
+  /** One step with its state, as a line of a log. */
+  public String progress(RunView view, StepHeading heading) {
+    String detail = detail(view, heading.step());
+    return INDENT.repeat(heading.depth() + 1)
+        + heading.text()
+        + " · "
+        + messages.text("step." + heading.step().state().word())
+        + (detail.isEmpty() ? "" : ": " + detail);
+  }
+
+  /** On a narrow terminal without actions and times of day, each detail below its step. */
+  List<String> lines(RunView view, Instant now, Function<Instant, String> clock) {
+    TextColumns wide = new TextColumns();
+    TextColumns narrow = new TextColumns();
+    for (StepHeading heading : headings(view)) {
+      StepView step = heading.step();
+      String word = messages.text("step." + step.state().word());
+      Cell state = new Cell(mark(step.state()) + " " + word, ink(step.state()));
+      String indent = INDENT.repeat(heading.depth());
+      String took = took(step, now);
+      String detail = detail(view, step);
+      wide.row(
+          state,
+          Cell.of(indent + heading.text()),
+          new Cell(step.action(), TerminalColour.FAINT),
+          Cell.of(step.started().map(clock).orElse("")),
+          Cell.of(took),
+          Cell.of(detail));
+      String time = took.isEmpty() || took.equals("0s") ? "" : " (" + took + ")";
+      narrow.row(state, Cell.of(indent + heading.text() + time));
+      if (!detail.isEmpty()) {
+        narrow.row(Cell.of(""), new Cell(indent + INDENT + detail, TerminalColour.FAINT));
+      }
+    }
+    return (wide.fits(INDENT, style.columns()) ? wide : narrow).lines(INDENT, style.color());
+  }
+
+  private String detail(RunView view, StepView step) {
+    List<String> parts = new ArrayList<>();
+    Text detail = style.details() ? step.detailText() : step.detailInWords();
+    if (!detail.isEmpty()) {
+      parts.add(said(detail));
+    }
+    view.changes().stream()
+        .filter(change -> change.path().equals(step.path()) && !change.approvedBy().isEmpty())
+        .findFirst()
+        .ifPresent(
+            change ->
+                parts.add(messages.text("step.approved", String.join(", ", change.approvedBy()))));
+    if (step.attempts() > 1) {
+      parts.add(messages.text("step.attempts", step.attempts()));
+    }
+    return String.join("; ", parts);
+  }
+
+  private String said(Text text) {
+    return TerminalText.line(LocalTimes.in(text, style.language(), style.zone()));
+  }
+
+  private static String took(StepView step, Instant now) {
+    return step.started()
+        .map(from -> span(Duration.between(from, step.ended().orElse(now))))
+        .orElse("");
+  }
+
+  static String span(Duration duration) {
+    long seconds = Math.max(0, duration.toSeconds());
+    if (seconds < 60) {
+      return seconds + "s";
+    }
+    long minutes = seconds / 60;
+    if (minutes < 60) {
+      return minutes + "m" + twoDigits(seconds % 60) + "s";
+    }
+    long hours = minutes / 60;
+    return hours < 24
+        ? hours + "h" + twoDigits(minutes % 60) + "m"
+        : hours / 24 + "d" + twoDigits(hours % 24) + "h";
+  }
+
+  private static String twoDigits(long number) {
+    return number < 10 ? "0" + number : Long.toString(number);
+  }
+
+  private static TerminalColour ink(StepState state) {
+    return switch (state) {
+      case PENDING, SKIPPED, NOT_RUN -> TerminalColour.FAINT;
+      case WAITING -> TerminalColour.WAITING;
+      case RUNNING -> TerminalColour.BUSY;
+      case DONE -> TerminalColour.GOOD;
+      case FAILED, TIMED_OUT, DENIED, UNKNOWN, HELD -> TerminalColour.BAD;
+    };
+  }
+
+  private static String mark(StepState state) {
+    return switch (state) {
+      case PENDING -> "·";
+      case WAITING, UNKNOWN -> "?";
+      case RUNNING -> ">";
+      case DONE -> "✓";
+      case SKIPPED, NOT_RUN -> "-";
+      case FAILED, TIMED_OUT, DENIED -> "✗";
+      case HELD -> "!";
+    };
+  }
+}
