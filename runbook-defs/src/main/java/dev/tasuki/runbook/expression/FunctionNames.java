@@ -36,6 +36,7 @@ public final class FunctionNames {
           "take",
           "tier",
           "timestamp",
+          "toJson",
           "translated",
           "type",
           "uuid");

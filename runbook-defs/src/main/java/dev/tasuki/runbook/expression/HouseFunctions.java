@@ -14,16 +14,17 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * What the language adds to CEL: {@code quantity("512Mi")} → double, {@code chunks(list, [1, 5])} →
- * waves of which the last size repeats, {@code json(text)}, {@code uuid(text)}, {@code tier("Tier
- * 1")} → {@code "1"}, {@code listed(names, "none")}, {@link CountedFunction}, {@link
- * CompactFunction}, {@link LastDayFunction}, and those of {@link ListFunctions} and {@link
- * WordFunctions}.
+ * waves of which the last size repeats, {@code json(text)}, {@code toJson(value)}, {@code
+ * uuid(text)}, {@code tier("Tier 1")} → {@code "1"}, {@code listed(names, "none")}, {@link
+ * CountedFunction}, {@link CompactFunction}, {@link LastDayFunction}, and those of {@link
+ * ListFunctions} and {@link WordFunctions}.
  */
 final class HouseFunctions {
   private static final Pattern QUANTITY =
@@ -59,6 +60,10 @@ final class HouseFunctions {
         CelFunctionDecl.newFunctionDeclaration(
             "json",
             CelOverloadDecl.newGlobalOverload("json_string", SimpleType.DYN, SimpleType.STRING)));
+    all.add(
+        CelFunctionDecl.newFunctionDeclaration(
+            "toJson",
+            CelOverloadDecl.newGlobalOverload("toJson_dyn", SimpleType.STRING, SimpleType.DYN)));
     all.add(
         CelFunctionDecl.newFunctionDeclaration(
             "quantity",
@@ -104,6 +109,9 @@ final class HouseFunctions {
     bindings.addAll(
         CelFunctionBinding.fromOverloads(
             "json", CelFunctionBinding.from("json_string", String.class, HouseFunctions::json)));
+    bindings.addAll(
+        CelFunctionBinding.fromOverloads(
+            "toJson", CelFunctionBinding.from("toJson_dyn", Object.class, HouseFunctions::toJson)));
     bindings.addAll(
         CelFunctionBinding.fromOverloads(
             "quantity",
@@ -160,6 +168,17 @@ final class HouseFunctions {
     }
     return Values.fromCel(read)
         .orElseThrow(() -> new IllegalArgumentException("the text is null, or a list with null"));
+  }
+
+  /** Keys are sorted, so that the same value always gives the same text. */
+  private static Object toJson(Object value) {
+    return Values.fromCel(value)
+        .filter(known -> !(known instanceof Optional))
+        .map(known -> Json.write(Values.toJson(known)))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "toJson got null or an optional; unwrap it with orValue"));
   }
 
   private static Object quantity(String text) {

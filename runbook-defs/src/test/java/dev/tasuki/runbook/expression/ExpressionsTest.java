@@ -94,6 +94,7 @@ final class ExpressionsTest {
         "cel.bind(zone, steps.fleet.items[1].zone, zone.orValue('none')) == 'none'",
         "cel.bind(a, 1, cel.bind(a, a + 1, [1, 2].map(n, cel.bind(b, n * a, b + b)))) == [4, 8]",
         "fill('{1}: {0}, {2}', '{1}$1', params.count, steps.fleet.items[0].zone) == '3: {1}$1, a'",
+        "toJson([{'b': 1, 'a': true}]) == '[{\"a\":true,\"b\":1}]' && json(toJson('a\"b')) == 'a\"b'",
         "take([1, 2, 3], 2) == [1, 2] && take([1], 2) == [1] && take([], 2) == []",
         "quantity('1Ki') == 1024.0 && quantity('250m') == 0.25",
         "chunks([1, 2, 3, 4, 5, 6], [1, 2]) == [[1], [2, 3], [4, 5], [6]]"
@@ -145,6 +146,7 @@ final class ExpressionsTest {
         "fill('{1}', 1)",
         "fill('{0}', [1])",
         "lastDay(timestamp('2026-12-22T15:00:00Z'), 30, 'Tokyo')",
+        "toJson(steps.fleet.items[1].zone)",
         "listed([dyn(1)], 'none')",
         "'a'.matches('(')",
         ""
