@@ -2,6 +2,7 @@ package dev.tasuki.activities.shipped;
 
 import dev.tasuki.activities.aws.ReplaceInstanceHandler;
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.aws.diagnosis.ListAlarmsHandler;
 import dev.tasuki.activities.aws.generic.CallAwsHandler;
 import dev.tasuki.activities.aws.generic.ParameterSecrets;
 import dev.tasuki.activities.aws.generic.ReadMetricHandler;
@@ -30,6 +31,7 @@ import dev.tasuki.activities.kubernetes.container.ToolJob;
 import dev.tasuki.activities.kubernetes.diagnosis.DiagnoseCapacityHandler;
 import dev.tasuki.activities.kubernetes.diagnosis.DiagnoseHandler;
 import dev.tasuki.activities.kubernetes.diagnosis.DiagnoseNodeLoadHandler;
+import dev.tasuki.activities.kubernetes.diagnosis.FindSymptomsHandler;
 import dev.tasuki.activities.kubernetes.drain.DrainNodeHandler;
 import dev.tasuki.activities.kubernetes.drain.DrainPlanHandler;
 import dev.tasuki.activities.kubernetes.helm.HelmHistoryHandler;
@@ -51,6 +53,7 @@ import dev.tasuki.activities.kubernetes.object.PatchObjectHandler;
 import dev.tasuki.activities.kubernetes.object.SetFieldHandler;
 import dev.tasuki.activities.kubernetes.object.WaitForHandler;
 import dev.tasuki.activities.kubernetes.pod.ForceDeletePodHandler;
+import dev.tasuki.activities.kubernetes.pod.PodExposureHandler;
 import dev.tasuki.activities.kubernetes.pod.PrunePodsHandler;
 import dev.tasuki.activities.kubernetes.pod.QuarantinePodsHandler;
 import dev.tasuki.activities.kubernetes.pod.ReleasePodsHandler;
@@ -105,16 +108,19 @@ public final class ShippedHandlers {
             new DrainPlanHandler(clusters, clock),
             new EventsHandler(clusters, clock),
             new ExecHandler(clusters, works, clock),
+            new FindSymptomsHandler(clusters, clock),
             new ForceDeletePodHandler(clusters),
             new GetObjectHandler(clusters),
             new HelmHistoryHandler(tool),
             new HelmRollbackHandler(tool),
+            new ListAlarmsHandler(aws),
             new ListObjectsHandler(clusters),
             new NetCheckHandler(clusters, works, clock),
             new NodeLogsHandler(clusters, uploads, clock),
             new PatchObjectHandler(clusters),
             new SetFieldHandler(clusters),
             new PauseAutosyncHandler(clusters),
+            new PodExposureHandler(clusters),
             new PodLogsHandler(clusters, works),
             new PrunePodsHandler(clusters, clock),
             new StartCronJobHandler(clusters),
