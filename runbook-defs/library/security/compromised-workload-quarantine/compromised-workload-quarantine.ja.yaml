@@ -29,3 +29,20 @@ contained.message: Pod に ${steps.quarantine.policy} を適用し、${steps.pod
 contain.title: ノードを cordon して Pod を隔離
 held.status: '隔離ラベルの付いた Pod: ${listed(result.items.map(p, p.name), "なし")}'
 network.title: ネットワークがポリシーを適用するかを確認
+pod.title: Pod を確認
+each.title: 各 Pod の証跡を保全
+sealed.title: Pod の状態を保全
+tell.title: オーナーへの連絡と担当者の呼び出し
+tested.title: 隔離をテスト
+tested.text: >-
+  ${params.namespace}/${params.pod} の封じ込めは、テストするまで未完了です。これまで接続できていたアドレスへ、Pod から新しい接続を試してください。
+  例: kubectl debug -it -n ${params.namespace} ${params.pod} --image=busybox -- nc -w 3 ADDRESS PORT
+  続けて、既存の接続が切れていることを netstat で確認してください。
+tested.fields.blocked: 新しい接続は失敗し、既存の接続も切れている
+leaks.message: >-
+  Pod を隔離しましたが、封じ込めは未完了です: ${steps.tested.blocked.hasValue() ? "テストで通信が確認されました" : "誰もテストしていません"}。
+  ${steps.pod.nodeName} を compromised-node-isolate で隔離してください。その後 Secret（${listed(steps.reach.secrets, "なし")}）をローテーションし、Pod のロールを封じ込めてください。
+words:
+  "; ": 、
+  "{0}/{1} is in quarantine, but not known to be contained. Its credentials are still valid. See {2}.":
+    "{0}/{1} を隔離しましたが、封じ込めは未確認です。認証情報はまだ有効です。{2} を確認してください。"

@@ -5,11 +5,7 @@ given:
   answers:
     pod: { uid: 0b7a4f9e-6a0e, nodeName: n1, serviceAccount: api, owner: ReplicaSet/api, images: [api] }
     pod-not-quarantined/suspect: {}
-    spec:
-      spec:
-        volumes: [{ secret: { secretName: tls } }]
-        containers: [{ env: [{ name: A }, { valueFrom: { secretKeyRef: { name: db } } }] }]
-    policies: { items: [{ metadata: { name: deny-all }, spec: { podSelector: {} } }] }
+    spec: { secrets: [db, tls] }
     agents: { items: [{ name: kube-proxy, readyReplicas: 3 }, { name: calico-node, readyReplicas: 3 }] }
     vpcCni: { error: not-found }
     irsa: {}
@@ -54,7 +50,7 @@ cases:
     params: { scope: image, pager: csirt }
     responders:
       - { at: contain, by: hanako, approve: true }
-      - { at: test/tested, by: hanako, answer: { blocked: true } }
+      - { at: tested, by: hanako, answer: { blocked: true } }
     expect:
       outcome: done
       ran: [cordon, quarantine, tell/say, tell/page]
@@ -62,8 +58,7 @@ cases:
 
   - name: a pod with ways around the policy is not called contained
     answers:
-      spec: { spec: { hostNetwork: true, containers: [{ securityContext: { privileged: true } }] } }
-      policies: { items: [{ metadata: { name: dns }, spec: { podSelector: {}, egress: [{}] } }] }
+      spec: { nodeAccess: [hostNetwork, privileged], openPolicies: [dns] }
     responders:
       - { at: contain, by: hanako, approve: true }
     expect:
@@ -105,13 +100,13 @@ cases:
   - name: the test finds a connection
     responders:
       - { at: contain, by: hanako, approve: true }
-      - { at: test/tested, by: hanako, answer: { blocked: false } }
+      - { at: tested, by: hanako, answer: { blocked: false } }
     expect: { outcome: handed-over, message: "NOT contained: the test found a connection" }
 
   - name: nobody tests it
     responders:
       - { at: contain, by: hanako, approve: true }
-      - { at: test/tested, silent: true }
+      - { at: tested, silent: true }
     expect: { outcome: handed-over, message: "NOT contained: nobody has tested it" }
 
   - name: an undo releases the pods only on a further order

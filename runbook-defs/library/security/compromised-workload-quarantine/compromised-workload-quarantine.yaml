@@ -1,3 +1,7 @@
+# Changes  After it has saved evidence, it cordons the pod's node, and replaces the labels of the pods with one that a
+#          deny-all NetworkPolicy selects. It deletes nothing, and the changes stay.
+# Asks     For one approval of both changes. Afterwards, if no way around the quarantine is known, for a test of it.
+# Refuses  Pods of a system namespace, and more pods than the limit maxPods.
 runbook: compromised-workload-quarantine
 title: Quarantine pods that may be compromised
 category: security
@@ -47,20 +51,20 @@ triggers:
     start: propose
 
 preflight:
-  - { id: pod, action: kubernetes.get, with: { kind: Pod, namespace: "${params.namespace}", name: "${params.pod}" } }
+  - { id: pod, title: Read the pod, action: kubernetes.get,
+      with: { kind: Pod, namespace: "${params.namespace}", name: "${params.pod}" } }
   - { id: reach, title: "What can an intruder reach from it?", run: pod-exposure,
       with: { namespace: "${params.namespace}", pod: "${params.pod}", account: "${steps.pod.serviceAccount}", escaped: "${params.escaped}" } }
   - { id: network, title: "Does the network enforce policies?", run: policy-enforcement }
   - id: peers
     title: Which other pods are in scope?
     action: kubernetes.list
-    with: { kind: Pod, namespace: "${params.namespace}", selector: "!tasuki.dev/quarantine", limit: 5000 }
+    with: { kind: Pod, namespace: "${params.namespace}", selector: "!tasuki.dev/quarantine", fields: status.phase=Running, limit: 5000 }
     keep:
       serving: result.items.filter(p, p.ready && p.owner != "" && p.owner == steps.pod.owner).map(p, p.name)
-      chosen: >-
-        result.items.filter(p, p.phase == "Running" && (params.scope == "owner" && p.owner != "" && p.owner == steps.pod.owner
-        || params.scope == "service-account" && p.serviceAccount == steps.pod.serviceAccount
-        || params.scope == "image" && p.images == steps.pod.images)).map(p, p.name)
+      byOwner: result.items.filter(p, params.scope == "owner" && p.owner != "" && p.owner == steps.pod.owner).map(p, p.name)
+      byAccount: result.items.filter(p, params.scope == "service-account" && p.serviceAccount == steps.pod.serviceAccount).map(p, p.name)
+      byImage: result.items.filter(p, params.scope == "image" && p.images == steps.pod.images).map(p, p.name)
   - id: hunt
     title: Where else do its images run?
     action: kubernetes.list
@@ -71,11 +75,10 @@ preflight:
 
 decide:
   - set:
-      pods: distinct([params.pod] + steps.peers.chosen)
+      pods: distinct([params.pod] + steps.peers.byOwner + steps.peers.byAccount + steps.peers.byImage)
       label: '"pod-" + steps.pod.uid.split("-")[0]'
-      gaps: >-
-        {"en": [steps.network.gap.en, size(steps.reach.gaps) > 0 ? steps.reach.gapsInWords.en : ""].filter(g, g != "").join("; "),
-        "ja": [steps.network.gap.ja, size(steps.reach.gaps) > 0 ? steps.reach.gapsInWords.ja : ""].filter(g, g != "").join("、")}
+      gaps: >-                            # the known ways around a quarantine; empty if there is none
+        translated([steps.network.gap.en, size(steps.reach.gaps) > 0 ? steps.reach.gapsInWords.en : ""].filter(g, g != "").join("; "))
   - set: { left: "size(steps.peers.serving.filter(name, !(name in vars.pods)))" }
   - id: notSystem
     assert: '!params.namespace.matches("^(kube-.*|tasuki|istio-system|linkerd|karpenter|amazon-guardduty|falco)$")'
@@ -95,6 +98,7 @@ decide:
 
 protect:
   - id: each
+    title: Save evidence of each pod
     foreach: { in: vars.pods, as: name, at-most: 5, max: "${limits.maxPods}" }   # 5 at a time
     steps:
       - id: proof
@@ -102,6 +106,7 @@ protect:
         run: workload-evidence
         with: { namespace: "${params.namespace}", pod: "${name}" }
   - id: sealed                            # unlike the logs, this must succeed
+    title: Save the pod's state as evidence
     evidence: ${params.pod} before its quarantine
     action: kubernetes.get
     with: { kind: Pod, namespace: "${params.namespace}", name: "${params.pod}" }
@@ -132,11 +137,16 @@ verify:
     status: 'pods with the mark: ${listed(result.items.map(p, p.name), "none")}'
     every: 5s
     within: 2m
+  - set:
+      notice: >-
+        translated(fill("{0}/{1} is in quarantine, but not known to be contained. Its credentials are still valid. See {2}.",
+        params.namespace, params.pod, run.id))
   - id: tell
+    title: Tell the owners, and page responders
     run: say-and-page
     with:
-      text: ${params.namespace}/${params.pod} is in quarantine, but not known to be contained. Its credentials are still valid. See ${run.id}.
-      ja: ${params.namespace}/${params.pod} を隔離しましたが、封じ込めは未確認です。認証情報はまだ有効です。${run.id} を確認してください。
+      text: ${vars.notice.en}
+      ja: ${vars.notice.ja}
       pager: ${params.pager}
   - id: open
     when: vars.gaps.en != ""
@@ -145,8 +155,26 @@ verify:
       message: >-
         The pods are in quarantine but NOT contained: ${vars.gaps.en}. Unless you close those gaps and test the pods' connections, isolate ${steps.pod.nodeName}
         with compromised-node-isolate. Then rotate the Secrets (${listed(steps.reach.secrets, "none")}) and contain the roles (${steps.reach.rolesInWords.en}).
-  - { id: test, run: quarantine-test,
-      with: { namespace: "${params.namespace}", pod: "${params.pod}", node: "${steps.pod.nodeName}", secrets: "${steps.reach.secrets}" } }
+  - id: tested                            # Tasuki itself runs nothing in a pod that may be compromised
+    title: Test the quarantine
+    ask:
+      who: ["@owner"]
+      text: >-
+        ${params.namespace}/${params.pod} is NOT contained until it is tested. Try a new connection from it to an address that it
+        used to reach, such as: kubectl debug -it -n ${params.namespace} ${params.pod} --image=busybox -- nc -w 3 ADDRESS PORT.
+        Then check with netstat there that its earlier connections have ended.
+      fields:
+        blocked: { type: bool, description: "New connections fail, and the earlier ones have ended" }
+      within: 1h
+    on-timeout: continue
+  - id: leaks
+    when: "!steps.tested.blocked.orValue(false)"
+    finish:
+      outcome: handed-over
+      message: >-
+        The pods are in quarantine but NOT contained: ${steps.tested.blocked.hasValue() ? "the test found a connection" : "nobody has
+        tested it"}. Isolate ${steps.pod.nodeName} with compromised-node-isolate. Then rotate the Secrets
+        (${listed(steps.reach.secrets, "none")}), and contain the pods' roles.
   - id: contained
     finish:
       outcome: done

@@ -8,30 +8,18 @@ parameters:
   escaped: { type: bool, default: false, description: A finding says that the node was reached }
 steps:
   - id: spec
-    action: kubernetes.get
-    with: { apiVersion: v1, kind: Pod, namespace: "${params.namespace}", name: "${params.pod}" }
-    keep:
-      shared: '["hostNetwork", "hostPID", "hostIPC"].filter(k, result.?spec[?k].orValue(false) == true)'
-      volumes: result.?spec.?volumes.orValue([])
-      containers: >-                      # without commands and arguments, which may hold secrets
-        flatten(["containers", "initContainers", "ephemeralContainers"].map(k, result.?spec[?k].orValue([]).map(c, {
-        "privileged": dyn(c.?securityContext.?privileged.orValue(false)),
-        "secrets": dyn(c.?env.orValue([]).map(e, e.?valueFrom.?secretKeyRef.?name.orValue(""))
-        + c.?envFrom.orValue([]).map(e, e.?secretRef.?name.orValue("")))})))
-  - id: policies
-    action: kubernetes.list
-    with: { apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, namespace: "${params.namespace}" }
-    keep:                                 # policies add up: one that allows traffic of a pod without labels wins
-      open: >-
-        result.items.filter(p, size(p.?spec.?podSelector.?matchLabels.orValue({})) == 0
-        && p.?spec.?podSelector.?matchExpressions.orValue([]).all(e,
-        (e.operator in ["NotIn", "DoesNotExist"]) != (e.key == "tasuki.dev/quarantine"))
-        && size(p.?spec.?ingress.orValue([])) + size(p.?spec.?egress.orValue([])) > 0).map(p, string(p.metadata.name))
+    title: Read what the pod shares, its Secrets and its policies
+    action: kubernetes.pod-exposure
+    with: { namespace: "${params.namespace}", pod: "${params.pod}" }
   - set: { subject: '"ServiceAccount/" + params.namespace + "/" + params.account' }
-  - on-failure: continue
+  - on-failure: continue                  # the answer then says that some roles could not be read
     parallel:
-      - { id: irsa, action: kubernetes.get, with: { kind: ServiceAccount, namespace: "${params.namespace}", name: "${params.account}" } }
+      - id: irsa
+        title: Does its ServiceAccount name an IAM role?
+        action: kubernetes.get
+        with: { kind: ServiceAccount, namespace: "${params.namespace}", name: "${params.account}" }
       - id: podIdentity
+        title: Does EKS Pod Identity give it a role?
         action: aws.call
         with:
           service: eks
@@ -41,35 +29,32 @@ steps:
         keep: { arns: "result.associations.map(a, a.associationArn)" }
         timeout: 30s
       - id: roles
+        title: Which roles does it have in namespaces?
         action: kubernetes.list
         with: { kind: RoleBinding, limit: 5000 }
         keep: { names: "result.items.filter(b, vars.subject in b.subjects).map(b, b.role)" }
       - id: clusterRoles
+        title: Which roles does it have in the whole cluster?
         action: kubernetes.list
         with: { kind: ClusterRoleBinding, limit: 5000 }
         keep: { names: "result.items.filter(b, vars.subject in b.subjects).map(b, b.role)" }
   - set:
-      gaps: >-
-        steps.spec.shared + (steps.spec.volumes.exists(v, has(v.hostPath)) ? ["hostPath"] : [])
-        + (steps.spec.containers.exists(c, c.privileged == true) ? ["privileged"] : [])
-        + steps.policies.open.map(name, "NetworkPolicy/" + name) + (params.escaped ? ["escaped"] : [])
+      gaps: 'steps.spec.nodeAccess + steps.spec.openPolicies.map(name, "NetworkPolicy/" + name) + (params.escaped ? ["escaped"] : [])'
+      meanings: >-
+        translated({
+        "hostNetwork": "it shares the node's network",
+        "hostPID": "it sees the node's processes",
+        "hostIPC": "it shares memory with the node",
+        "hostPath": "it mounts files of the node",
+        "privileged": "it is privileged",
+        "escaped": "the intruder has reached the node"})
       roles: >-                           # "?" stands for what could not be read
         distinct([steps.irsa.roleArn.orValue("?")] + steps.podIdentity.arns.orValue(["?"]) + steps.roles.names.orValue(["?"])
         + steps.clusterRoles.names.orValue(["?"])).filter(name, name != "")
 outputs:
   gaps: vars.gaps
-  gapsInWords: >-
-    {"en": listed(vars.gaps.map(g, {"hostNetwork": "it shares the node's network", "hostPID": "it sees the node's processes",
-    "hostIPC": "it shares memory with the node", "hostPath": "it mounts files of the node", "privileged": "it is privileged",
-    "escaped": "the intruder has reached the node"}[?g].orValue(g + " still lets traffic through")), "none"),
-    "ja": listed(vars.gaps.map(g, {"hostNetwork": "ノードのネットワークを共有", "hostPID": "ノードのプロセスを参照可能",
-    "hostIPC": "ノードとメモリを共有", "hostPath": "ノードのファイルをマウント", "privileged": "特権コンテナ",
-    "escaped": "侵入者がノードに到達済み"}[?g].orValue(g + " が通信を許可")), "なし")}
-  secrets: >-
-    distinct((flatten(steps.spec.containers.map(c, c.secrets)) + steps.spec.volumes.map(v, v.?secret.?secretName.orValue(""))
-    + flatten(steps.spec.volumes.map(v, v.?projected.?sources.orValue([]).map(s, s.?secret.?name.orValue("")))))
-    .map(name, string(name)).filter(name, name != "")).join(", ")
+  gapsInWords: translated(listed(vars.gaps.map(g, vars.meanings.en[?g].orValue(fill("{0} still lets traffic through", g))), "none"))
+  secrets: steps.spec.secrets.join(", ")
   roles: vars.roles.join(", ")
   rolesInWords: >-
-    {"en": listed(vars.roles.filter(r, r != "?") + ("?" in vars.roles ? ["perhaps some that could not be read"] : []), "none"),
-    "ja": listed(vars.roles.filter(r, r != "?") + ("?" in vars.roles ? ["一部は参照できず不明"] : []), "なし")}
+    translated(listed(vars.roles.filter(r, r != "?") + ("?" in vars.roles ? ["perhaps some that could not be read"] : []), "none"))

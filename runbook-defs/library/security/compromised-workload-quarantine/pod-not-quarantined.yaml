@@ -4,7 +4,8 @@ parameters:
   namespace: { type: name, description: Its namespace }
   pod: { type: name, description: Name of the pod }
 steps:
-  - { id: suspect, action: kubernetes.get, with: { kind: Pod, namespace: "${params.namespace}", name: "${params.pod}" } }
+  - { id: suspect, title: Read the pod, action: kubernetes.get,
+      with: { kind: Pod, namespace: "${params.namespace}", name: "${params.pod}" } }
   - id: free
     assert: '!("tasuki.dev/quarantine" in steps.suspect.labels)'
     message: ${params.pod} is in quarantine already.

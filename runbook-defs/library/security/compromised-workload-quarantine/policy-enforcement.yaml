@@ -7,6 +7,7 @@ steps:
   - on-failure: continue                  # what cannot be read is "not known"
     parallel:
       - id: agents
+        title: Does a plugin run that enforces policies?
         action: kubernetes.list
         with: { kind: DaemonSet, limit: 5000 }
         keep:
@@ -15,21 +16,18 @@ steps:
             && d.name in ["calico-node", "canal", "cilium", "antrea-agent", "kube-router", "kube-network-policies"]).map(d, d.name)
         timeout: 30s
       - id: vpcCni
+        title: Does the VPC CNI enforce policies?
         action: kubernetes.get
         with: { apiVersion: apps/v1, kind: DaemonSet, namespace: kube-system, name: aws-node }
         keep:
           enabled: result.?spec.?template.?spec.?containers.orValue([]).exists(c, "--enable-network-policy=true" in c.?args.orValue([]))
         timeout: 30s
   - set:
-      gap: >-
-        size(steps.agents.enforcing.orValue([])) > 0 ? "" : !steps.vpcCni.hasValue() ? "unknown"
-        : steps.vpcCni.enabled.orValue(false) ? "ownerless" : "off"
+      unknown: translated("NetworkPolicies are not known to be enforced in this cluster")
+      switchedOff: translated("the VPC CNI enforces no NetworkPolicy, since enableNetworkPolicy is off")
+      ownerless: translated("the policy is not known to be enforced, since the VPC CNI may ignore pods that lose their owner")
 outputs:
   gap: >-                                 # empty if a plugin runs that is known to enforce policies
-    {"": {"en": "", "ja": ""},
-    "unknown": {"en": "NetworkPolicies are not known to be enforced in this cluster",
-    "ja": "このクラスターで NetworkPolicy が適用されることを確認できません"},
-    "off": {"en": "the VPC CNI enforces no NetworkPolicy, since enableNetworkPolicy is off",
-    "ja": "enableNetworkPolicy が無効のため VPC CNI は NetworkPolicy を適用しません"},
-    "ownerless": {"en": "the policy is not known to be enforced, since the VPC CNI may ignore pods that lose their owner",
-    "ja": "VPC CNI はオーナーを失った Pod にポリシーを適用しないことがあります"}}[vars.gap]
+    size(steps.agents.enforcing.orValue([])) > 0 ? translated("")
+    : !steps.vpcCni.hasValue() ? vars.unknown
+    : steps.vpcCni.enabled.orValue(false) ? vars.ownerless : vars.switchedOff
