@@ -6,7 +6,8 @@ parameters:
   to: { type: string, description: The destination that gets the traffic }
   pods: { type: int, description: The Ready pods that it needs }
 steps:
-  - { id: current, action: mesh.route, with: { namespace: "${params.namespace}", service: "${params.service}" } }
+  - { id: current, title: Count the Ready pods, action: mesh.route,
+      with: { namespace: "${params.namespace}", service: "${params.service}" } }
   - id: enough
     assert: steps.current.destinations.exists(d, d.name == params.to && d.ready >= params.pods)
     message: ${params.to} has fewer than ${counted(params.pods, "Ready pod")}. Scale it up first.

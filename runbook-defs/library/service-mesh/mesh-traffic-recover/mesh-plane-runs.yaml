@@ -5,6 +5,7 @@ steps:
     foreach: { in: [app=istiod, linkerd.io/control-plane-component], as: selector }
     steps:
       - id: plane
+        title: Read the control plane (${selector})
         action: kubernetes.list
         with: { kind: Deployment, selector: "${selector}" }
         keep: { down: "result.items.filter(d, d.replicas > 0 && d.availableReplicas == 0)" }

@@ -20,3 +20,11 @@ unmark.title: ポリシーの適用を再開
 late.message: 回答がないまま ${params.name} の一時停止が終わりました。未修正なら、リクエストは再び失敗します。
 over.message: ${params.name} の一時停止は終わりました。リクエストは未確認です。エラーの有無を確認してください。
 marked.status: '${result.there ? "ポリシーはドライランになっています" : "ポリシーにドライランの指定がありません"}'
+was.title: ポリシーを確認
+marked.title: ポリシーがドライランになったことを確認
+work.title: 管理元でポリシーを修正
+left.title: ポリシーが残っているかを確認
+words:
+  What it denies then gets through: このポリシーが拒否していた通信が通ります
+  Workloads without another ALLOW policy then accept every caller; those with one lose what this allows:
+    他に ALLOW ポリシーがないワークロードはすべての呼び出し元を受け入れ、あるワークロードではこのポリシーによる許可がなくなります

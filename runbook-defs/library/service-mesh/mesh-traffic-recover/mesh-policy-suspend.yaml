@@ -9,6 +9,7 @@ parameters:
   period: { type: duration, min: 5s, max: 2h, description: The maximum duration }
 steps:
   - id: was
+    title: Read the policy
     action: kubernetes.get
     with: { apiVersion: security.istio.io/v1, kind: AuthorizationPolicy, namespace: "${params.namespace}", name: "${params.name}" }
     evidence: The policy before its suspension
@@ -21,9 +22,8 @@ steps:
     message: ${params.name} is neither ALLOW nor DENY, or has the annotation istio.io/dry-run already. Change it at its source.
   - set:
       effect: >-
-        steps.was.kind == "DENY" ? {"en": "What it denies then gets through", "ja": "このポリシーが拒否していた通信が通ります"}
-        : {"en": "Workloads without another ALLOW policy then accept every caller; those with one lose what this allows",
-        "ja": "他に ALLOW ポリシーがないワークロードはすべての呼び出し元を受け入れ、あるワークロードではこのポリシーによる許可がなくなります"}
+        translated(steps.was.kind == "DENY" ? "What it denies then gets through"
+        : "Workloads without another ALLOW policy then accept every caller; those with one lose what this allows")
   - id: finding
     when: run.mode == "diagnose"
     finish:
@@ -43,6 +43,7 @@ steps:
                 uid: "${steps.was.uid}", patch: { metadata: { annotations: { istio.io/dry-run: "true" } } } }
         undo: { none: The policy is always enforced again at the end. }
       - id: marked
+        title: The policy is a dry run
         action: kubernetes.get
         with: { apiVersion: security.istio.io/v1, kind: AuthorizationPolicy, namespace: "${params.namespace}", name: "${params.name}" }
         keep: { there: 'result.?metadata.?annotations[?"istio.io/dry-run"].orValue("") == "true"' }
@@ -51,6 +52,7 @@ steps:
         within: 1m
         on-timeout: undo
       - id: work
+        title: Fix the policy at its source
         ask:
           text: ${params.name} is suspended for ${params.period}. Fix or delete it at its source. Your answer ends the suspension at once.
           who: ["@owner"]
@@ -58,6 +60,7 @@ steps:
         on-timeout: continue
     finally:
       - id: left                          # a list, since someone may have deleted it
+        title: Does the policy still exist?
         action: kubernetes.list
         with: { apiVersion: security.istio.io/v1, kind: AuthorizationPolicy, namespace: "${params.namespace}",
                 fields: "metadata.name=${params.name}" }

@@ -11,3 +11,5 @@ restart.gate: プロキシに設定を読み直させるため、${vars.workload
 restart.undo: 再起動は取り消せません。
 restart.title: Pod とプロキシを再起動
 proof.title: Pod 1 個とそのプロキシのログを保全
+app.title: Deployment を確認
+healthy.title: 新しい Pod が正常であることを確認

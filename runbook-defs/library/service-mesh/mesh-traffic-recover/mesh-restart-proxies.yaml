@@ -6,7 +6,8 @@ parameters:
   steady: { type: duration, min: 5s, max: 1h, description: How long it must stay healthy }
 steps:
   - set: { workload: '"Deployment/" + params.name' }
-  - { id: app, action: kubernetes.workload, with: { namespace: "${params.namespace}", of: "${vars.workload}" } }
+  - { id: app, title: Read the Deployment, action: kubernetes.workload,
+      with: { namespace: "${params.namespace}", of: "${vars.workload}" } }
   - id: finding
     when: run.mode == "diagnose"
     finish:
@@ -30,5 +31,6 @@ steps:
     with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.name}" }
     undo: { none: A restart cannot be undone. }
   - id: healthy
+    title: The new pods stay healthy
     run: workload-healthy
     with: { namespace: "${params.namespace}", workload: "${vars.workload}", steady: "${params.steady}" }

@@ -6,7 +6,8 @@ parameters:
   from: { type: string, description: The bad destination; empty for one without Ready pods }
   restart: { type: bool, description: "The requester asks for a restart or a suspension, which does not depend on the route" }
 steps:
-  - { id: latest, action: mesh.route, with: { namespace: "${params.namespace}", service: "${params.service}" } }
+  - { id: latest, title: Read the route, action: mesh.route,
+      with: { namespace: "${params.namespace}", service: "${params.service}" } }
   - id: fails
     assert: >-
       params.restart

@@ -12,6 +12,9 @@ parameters:
   pods: { type: int, description: The Ready pods that it needs }
   hold: { type: duration, min: 5s, max: 15m, description: How long to watch after each step }
   errorRate: { type: text, max: 4000, description: PromQL for the share of requests that fail }
+limits:
+  errorRisePoints: { type: number, default: 1, min: 0.1, max: 10,
+                     description: By how many percentage points the error rate may rise after a step }
 steps:
   - id: baseline
     title: The error rate before the first step, if Prometheus has it
@@ -44,18 +47,16 @@ steps:
         until: >-
           result.destinations.map(d, d.weight) == steps.shift.weights
           && result.destinations.exists(d, d.name == params.to && d.ready >= params.pods)
-        status: >-
-          ${listed(result.destinations.map(d, d.name + " has weight " + string(d.weight) + " and " + string(d.ready) + " Ready pods"), "no
-          route")}
+        status: ${listed(result.destinations.map(d, fill("{0} has weight {1} and {2} Ready pods", d.name, d.weight, d.ready)), "no route")}
         every: '${params.hold < duration("1m") ? duration("5s") : duration("20s")}'
         stable: ${params.hold}
         within: ${params.hold + duration("5m")}
       - id: noWorse
-        title: The error rate has not risen by more than one percentage point
+        title: The error rate has not risen by more than ${limits.errorRisePoints} % of requests
         when: percent < 100 && steps.baseline.found.orValue(false)
         action: prometheus.query
         with: { query: "${params.errorRate}" }
-        until: result.found && result.value <= steps.baseline.value.orValue(0.0) + 0.01
+        until: result.found && result.value <= steps.baseline.value.orValue(0.0) + limits.errorRisePoints / 100.0
         status: '${result.found ? string(double(int(result.value * 1000.0)) / 10.0) + " % of requests fail" : "Prometheus has no value"}'
         within: 1m                        # then the run is held
         on-failure: continue              # otherwise no run could start without Prometheus

@@ -20,23 +20,23 @@ parameters.pods: 移行先に必要な Ready な Pod の数
 parameters.argoNamespace: Argo CD の Namespace
 parameters.hold: 各段階の後に様子を見る時間
 parameters.steady: Istio のエラー率が ${limits.errorPercent} % 未満を保つべき時間
-limits.errorPercent: 再起動後にサービスが下回るべきエラー率（%）
+limits.errorPercent: 変更後にサービスが下回るべきエラー率（%）
 single.message: restart と suspend はどちらか一方だけ指定してください。
 route.title: リクエストの宛先を確認
 unclear.message: >-
   ${params.service} に障害のある宛先は見つかりません: ${listed(vars.shown.ja, "ルートなし")}。バージョン別のエラーと
   istioctl proxy-status を確認し、from=宛先、restart=Deployment名、403 なら suspend=ポリシー名 を付けて開始してください。
 byHand.message: >-
-  ${steps.route.routes.join(", ")} の ${vars.bad[0].name} が失敗しています:
+  ${steps.route.routes.join(", ")} の ${vars.from} が失敗しています:
   ${vars.shown.ja}。ルートは管理元で変更してください。 Tasuki が変更できるのは、ルートが 1
   つ、同じルールの正常な宛先が 1 つで、Flux やコントローラーの管理外の場合です。${vars.owner.name}
 finding.message: >-
-  ${steps.route.routes[0]} は、Ready な Pod が ${vars.bad[0].ready} 個の ${vars.bad[0].name}
-  にトラフィックを送っています（${vars.shown.ja}）。実行すると ${vars.good[0]}
+  ${steps.route.routes[0]} は、Ready な Pod が ${vars.bad[0].ready} 個の ${vars.from}
+  にトラフィックを送っています（${vars.shown.ja}）。実行すると ${vars.to}
   に移します。移行先が負荷に耐えられるかと、ルートの変更者を確認してください。
-sized.message: ${vars.good[0]} の負荷が 2 倍を超えます（${vars.shown.ja}）。必要な Ready な Pod の数を pods=N で指定して、もう一度開始してください。
+sized.message: ${vars.to} の負荷が 2 倍を超えます（${vars.shown.ja}）。必要な Ready な Pod の数を pods=N で指定して、もう一度開始してください。
 sealed.evidence: 変更前の宛先と重み
-move.gate: ${vars.bad[0].name} の全トラフィックを ${vars.good[0]} に移しますか？ 現在は ${vars.shown.ja}。Argo CD 管理下では自動同期を停止し、停止したままにします。
+move.gate: ${vars.from} の全トラフィックを ${vars.to} に移しますか？ 現在は ${vars.shown.ja}。Argo CD 管理下では自動同期を停止し、停止したままにします。
 pause.title: Argo CD の自動同期を停止
 errors.title: Istio のエラーの解消を確認（Prometheus にある場合）
 unchecked.message: >-
@@ -45,3 +45,11 @@ unchecked.message: >-
 moved.message: トラフィックを移しました。新しい重みを Git に反映し、Argo CD の自動同期を停止した場合はその後に再開してください。
 move.title: トラフィックを移行
 restarted.message: ${params.restart} を再起動し、${params.service} のエラー率は ${limits.errorPercent} % 未満です。ルートは変更していません。
+control.title: メッシュのコントロールプレーンを確認
+policy.title: AuthorizationPolicy を一時停止
+proxies.title: Deployment を再起動
+sealed.title: 重みを証跡として保全
+traffic.title: 重みを変更
+words:
+  "{0} has weight {1} and {2} Ready pods": "{0} は重み {1}・Ready {2} 個"
+  "; ": 、

@@ -1,3 +1,11 @@
+# Changes  One of three things. By default, the weights of a route; it pauses Argo CD's auto-sync first (mesh-shift-in-steps.yaml).
+#          With "restart", it restarts a Deployment (mesh-restart-proxies.yaml).
+#          With "suspend", it turns an AuthorizationPolicy into a dry run for a while (mesh-policy-suspend.yaml).
+# Asks     For one approval before the change. During a suspension, a form lets a responder end it early.
+# Refuses  "restart" together with "suspend"; a move that would more than double a load that it cannot size; a policy that
+#          is not enforced. It hands over if the control plane is down, if Flux or a controller owns the route, or if there
+#          is not exactly one route and one healthy destination. It is held if that destination has too few Ready pods, or
+#          if a restart would leave too few.
 runbook: mesh-traffic-recover
 title: Move mesh traffic away from a destination that fails
 category: service-mesh
@@ -28,7 +36,7 @@ parameters:
   steady: { type: duration, default: 10m, min: 5s, max: 1h, description: "How long Istio's errors must stay under ${limits.errorPercent} %" }
 limits:
   errorPercent: { type: number, default: 0.1, min: 0.01, max: 5,
-                  description: The error rate in percent that the service must stay under after a restart }
+                  description: The error rate in percent that the service must stay under after the change }
 triggers:                                 # a rule has to keep the namespace and the service, as those in deploy/monitoring do
   - source: any
     when: alert.failure in ["mesh-errors", "mesh-denied", "mesh-latency"]
@@ -43,16 +51,23 @@ triggers:                                 # a rule has to keep the namespace and
 
 steps:                                    # a false assert undoes and ends the run; a false guard or a late "within" holds the run
   - { id: single, assert: 'params.restart == "" || params.suspend == ""', message: Specify either "restart" or "suspend". }
-  - { id: control, run: mesh-plane-runs }
-  - { id: policy, when: params.suspend != "", run: mesh-policy-suspend,          # needs approval, and ends the run
-      with: { namespace: "${params.namespace}", name: "${params.suspend}", period: "${params.suspendFor}" } }
+  - { id: control, title: Is the mesh's control plane running?, run: mesh-plane-runs }
+  - id: policy                            # needs approval, and ends the run
+    title: Suspend an AuthorizationPolicy
+    when: params.suspend != ""
+    run: mesh-policy-suspend
+    with: { namespace: "${params.namespace}", name: "${params.suspend}", period: "${params.suspendFor}" }
+  - set:
+      requests: >-                        # the labels of Istio's metric for requests to the service
+        fill('reporter="source",destination_service_namespace="{0}",destination_service_name="{1}"', params.namespace, params.service)
   - set:
       errorRate: >-
-        '(sum(irate(istio_requests_total{#,response_code=~"5.."}[2m])) or vector(0)) / sum(irate(istio_requests_total{#}[2m]))'.replace("#",
-        'reporter="source",destination_service_namespace="' + params.namespace + '",destination_service_name="' + params.service + '"')
-  - id: proxies
+        fill('(sum(irate(istio_requests_total{{0},response_code=~"5.."}[2m])) or vector(0)) / sum(irate(istio_requests_total{{0}}[2m]))',
+        vars.requests)
+  - id: proxies                           # needs approval
+    title: Restart a Deployment
     when: params.restart != ""
-    run: mesh-restart-proxies             # needs approval
+    run: mesh-restart-proxies
     with: { namespace: "${params.namespace}", name: "${params.restart}", steady: "${params.hold}" }
   - when: params.restart == ""
     steps:
@@ -65,8 +80,7 @@ steps:                                    # a false assert undoes and ends the r
           owner: steps.route.managedBy
           bad: 'steps.route.destinations.filter(d, d.weight > 0 && (params.from == "" ? d.ready == 0 : d.name == params.from))'
           shown: >-
-            {"en": steps.route.destinations.map(d, d.name + " has weight " + string(d.weight) + " and " + string(d.ready) + " Ready pods").join("; "),
-            "ja": steps.route.destinations.map(d, d.name + " は重み " + string(d.weight) + "・Ready " + string(d.ready) + " 個").join("、")}
+            translated(steps.route.destinations.map(d, fill("{0} has weight {1} and {2} Ready pods", d.name, d.weight, d.ready)).join("; "))
       - id: unclear
         when: size(vars.bad) == 0
         finish:
@@ -74,32 +88,35 @@ steps:                                    # a false assert undoes and ends the r
           message: >-
             No bad destination was found for ${params.service}: ${listed(vars.shown.en, "it has no route")}. Check the errors by version
             and istioctl proxy-status; then start again with from=DESTINATION, restart=DEPLOYMENT or, for a 403, suspend=POLICY.
-      - set:                              # has Ready pods, and stands beside the bad one in each of its rules
-          good: >-
-            distinct(vars.all.filter(d, d.ready > 0 && d.name != vars.bad[0].name && vars.bad.all(b,
-            b.name == vars.bad[0].name && vars.all.exists(o, o.rule == b.rule && o.name == d.name))).map(d, d.name))
+      - set:
+          from: vars.bad[0].name
+          healthy: distinct(vars.all.filter(d, d.ready > 0 && d.name != vars.bad[0].name).map(d, d.name))
           pods: params.pods.orValue(max([1, vars.bad[0].pods]))   # as many as the bad one has, Ready or not
+      - set:                              # a healthy one that stands beside the bad one in each of its rules; none if two are bad
+          good: vars.healthy.filter(name, vars.bad.all(b, b.name == vars.from && vars.all.exists(d, d.rule == b.rule && d.name == name)))
       - id: byHand
         when: size(vars.good) != 1 || size(steps.route.routes) > 1 || vars.owner.tool in ["flux", "controller"]
         finish:
           outcome: handed-over
           message: >-
-            ${vars.bad[0].name} fails in ${steps.route.routes.join(", ")}: ${vars.shown.en}. Change the route at its source.
+            ${vars.from} fails in ${steps.route.routes.join(", ")}: ${vars.shown.en}. Change the route at its source.
             Tasuki needs one route, one healthy destination beside the bad one, and no Flux or controller. ${vars.owner.name}
+      - set: { to: "vars.good[0]" }
       - id: finding
         when: run.mode == "diagnose"
         finish:
           outcome: done
           message: >-
-            ${steps.route.routes[0]} sends traffic to ${vars.bad[0].name}, which has ${counted(vars.bad[0].ready, "Ready pod")}
-            (${vars.shown.en}). It would move that traffic to ${vars.good[0]}. Check whether that can take the load, and who changed the
+            ${steps.route.routes[0]} sends traffic to ${vars.from}, which has ${counted(vars.bad[0].ready, "Ready pod")}
+            (${vars.shown.en}). It would move that traffic to ${vars.to}. Check whether that can take the load, and who changed the
             route.
       - id: sized                         # with no pods to compare, the good one's load may at most double
         assert: >-
           params.pods.hasValue() || vars.bad[0].pods > 0
-          || vars.bad.all(b, vars.all.exists(g, g.rule == b.rule && g.name == vars.good[0] && g.weight >= b.weight))
-        message: The load of ${vars.good[0]} would more than double (${vars.shown.en}). Start again with pods=N, the Ready pods that it needs.
+          || vars.bad.all(b, vars.all.exists(g, g.rule == b.rule && g.name == vars.to && g.weight >= b.weight))
+        message: The load of ${vars.to} would more than double (${vars.shown.en}). Start again with pods=N, the Ready pods that it needs.
       - id: sealed
+        title: Save the weights as evidence
         evidence: Destinations and weights before the change
         action: mesh.route
         with: { namespace: "${params.namespace}", service: "${params.service}" }
@@ -107,11 +124,11 @@ steps:                                    # a false assert undoes and ends the r
       - id: move
         title: Move the traffic
         gate: >-
-          Move all traffic of ${vars.bad[0].name} to ${vars.good[0]}? Now ${vars.shown.en}.
+          Move all traffic of ${vars.from} to ${vars.to}? Now ${vars.shown.en}.
           If Argo CD manages it, auto-sync is paused and stays paused.
         guards:
           - mesh-has-room:
-              { namespace: "${params.namespace}", service: "${params.service}", to: "${vars.good[0]}", pods: "${vars.pods}" }
+              { namespace: "${params.namespace}", service: "${params.service}", to: "${vars.to}", pods: "${vars.pods}" }
         steps:
           - id: pause
             title: Pause Argo CD's auto-sync
@@ -121,9 +138,10 @@ steps:                                    # a false assert undoes and ends the r
               application: ${vars.owner.name}
               namespace: '${vars.owner.namespace != "" ? vars.owner.namespace : params.argoNamespace}'
           - id: traffic
+            title: Change the weights
             run: mesh-shift-in-steps
             with: { namespace: "${params.namespace}", service: "${params.service}", route: "${steps.route.routes[0]}",
-                    from: "${vars.bad[0].name}", to: "${vars.good[0]}", weights: "${vars.all.map(d, d.weight)}",
+                    from: "${vars.from}", to: "${vars.to}", weights: "${vars.all.map(d, d.weight)}",
                     percents: "${vars.bad[0].ready == 0 ? [100] : [10, 50, 100]}", pods: "${vars.pods}",
                     hold: "${params.hold}", errorRate: "${vars.errorRate}" }
   - id: errors
