@@ -35,3 +35,5 @@ linked.title: チケットをインシデントに記録
 close.title: ${run.incident} のクローズ
 closed.message: >-
   ${run.incident} をクローズしました。${size(steps.look.unread) == 0 ? "" : "点検できなかった項目: " + steps.look.unread.join(", ") + "。"}「tasuki incident report ${run.incident}」で報告書を確認し、署名してください。
+words:
+  Hold the review: 振り返りを実施する

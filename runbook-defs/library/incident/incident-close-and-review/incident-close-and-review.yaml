@@ -1,3 +1,8 @@
+# Changes  Nothing in the cluster or its account. It adds cleanup items, report fields and action items to the incident,
+#          opens a ticket for each action item, and closes the incident.
+# Asks     The incident commander for the report fields that are missing (incident-report-fields.yaml). No approval.
+# Refuses  Outside an incident; unless the incident is resolved; while an alert of its service fires; and while it has a
+#          cleanup item, an open run, a failed rollback or an open regulatory notification.
 runbook: incident-close-and-review
 title: Close an incident, and begin its review
 category: incident
@@ -48,7 +53,8 @@ preflight:
 decide:
   - set:
       elsewhere: steps.before.changedTargets.exists(t, !(t in [target.name, target.account, "none"]))
-      ja: steps.before.language == "ja"
+      language: 'steps.before.language == "ja" ? "ja" : "en"'    # the incident's, which may differ from the run's
+      holdReview: translated("Hold the review")
   - id: finding
     when: run.mode == "diagnose"
     finish:
@@ -94,7 +100,7 @@ act:
     action: incident.todo
     with:
       id: ${run.incident}
-      what: '${run.incident}: ${vars.ja ? "振り返りを実施する" : "Hold the review"} (${steps.incident.review})'
+      what: '${run.incident}: ${vars.holdReview[vars.language]} (${steps.incident.review})'
       owner: ${steps.incident.commander}
       due: ${steps.incident.reviewDue}
   - { id: planned, title: Read the action items, action: incident.get, with: { id: "${run.incident}" } }

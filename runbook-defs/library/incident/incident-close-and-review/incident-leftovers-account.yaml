@@ -53,7 +53,7 @@ steps:
             .map(m, "Lambda " + m.eventSourceArn + " Disabled")
         timeout: 1m
   - set:
-      states: >-
+      states: >-                          # by the action that leaves such an item: how the search for it ended
         {"arc-zonal-shift:StartZonalShift": state.shifts, "aws.ec2.isolate-instance": state.isolated,
         "ec2:StopInstances": state.stopped, "lambda:UpdateEventSourceMapping": state.consumers}
 outputs:

@@ -10,3 +10,4 @@ pods.title: 隔離されたままの Pod
 syncs.title: 停止したままの Argo CD の自動同期
 entries.title: クラスターへのアクセス権
 entry.title: ${arn} のアクセス権の作成日時
+access.title: 発生以降に追加されたアクセス権

@@ -21,7 +21,9 @@ steps:
         action: kubernetes.list
         with: { kind: Node, limit: 5000 }
         keep:
-          cordoned: result.items.filter(n, n.unschedulable && n.cordonedBy != "").map(n, [n.name, n.cordonedBy.split(" ")[0]])
+          cordoned: >-                    # cordonedBy begins with the id of a run, or of a child of it
+            result.items.filter(n, n.unschedulable && params.runs.exists(r, (n.cordonedBy.split(" ")[0] + ":").startsWith(r + ":")))
+            .map(n, "Node " + n.name + " cordon")
           tainted: >-
             result.items.filter(n, "kubernetes.taint-node" in params.actions
             && n.taints.exists(t, t.startsWith("node.kubernetes.io/out-of-service"))).map(n, "Node " + n.name + " out-of-service")
@@ -51,6 +53,7 @@ steps:
         keep: { arns: result.accessEntries }
         timeout: 1m
   - id: access
+    title: Who got access during the incident?
     foreach: { in: "steps.entries.arns.orValue([])", as: arn, at-most: 5, max: 500 }
     steps:
       - id: entry
@@ -61,15 +64,17 @@ steps:
         timeout: 1m
         on-failure: continue
   - set:
-      states: >-
+      newAccess: >-
+        steps.access.filter(a, a.steps.entry.kind.orValue("") == "STANDARD" && a.steps.entry.created.orValue(params.since) > params.since)
+        .map(a, "EKS access entry " + a.item)
+      accessState: 'steps.access.all(a, a.steps.entry.created.hasValue()) ? state.entries : "failed"'
+  - set:
+      states: >-                          # by the action that leaves such an item: how the search for it ended
         {"alertmanager.silence": state.silences, "kubernetes.cordon": state.nodes, "kubernetes.quarantine": state.pods,
-        "argocd.pause-autosync": state.syncs,
-        "eks:CreateAccessEntry": steps.access.all(a, a.steps.entry.created.hasValue()) ? state.entries : "failed"}
+        "argocd.pause-autosync": state.syncs, "eks:CreateAccessEntry": vars.accessState}
 outputs:
   left: >-
-    chunks(steps.silences.left.orValue([]) + steps.pods.left.orValue([]) + steps.syncs.left.orValue([]) + steps.nodes.tainted.orValue([])
-    + steps.nodes.cordoned.orValue([]).filter(n, params.runs.exists(r, (n[1] + ":").startsWith(r + ":"))).map(n, "Node " + n[0] + " cordon")
-    + steps.access.filter(a, a.steps.entry.kind.orValue("") == "STANDARD" && a.steps.entry.created.orValue(params.since) > params.since)
-    .map(a, "EKS access entry " + a.item), [50])[?0].orValue([])
+    take(steps.silences.left.orValue([]) + steps.pods.left.orValue([]) + steps.syncs.left.orValue([])
+    + steps.nodes.tainted.orValue([]) + steps.nodes.cordoned.orValue([]) + vars.newAccess, 50)
   looked: sort(vars.states.filter(what, vars.states[what] == "done"))
   unread: sort(vars.states.filter(what, !(vars.states[what] in ["done", "skipped"])))

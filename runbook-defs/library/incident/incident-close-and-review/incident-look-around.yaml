@@ -6,19 +6,25 @@ summary: >-
 steps:
   - { id: past, title: Read what its runs have changed, action: incident.get, with: { id: "${run.incident}" } }
   - set:
-      runs: chunks([run.id] + steps.past.runs, [100])[0]
-      stopgaps: >-                        # an action, or runbook:step
-        ["mesh.shift", "aws.route53.shift", "hybrid-link-failover:replace", "hybrid-link-failover:cover",
-        "eks-api-unreachable:admit", "cost-anomaly-contain:lower", "namespace-cost-cap:cap", "provider-failover:point"]
+      runs: take([run.id] + steps.past.runs, 100)
+      stopgapActions: '["mesh.shift", "aws.route53.shift"]'
+      stopgapSteps: >-                    # runbook:step
+        ["hybrid-link-failover:replace", "hybrid-link-failover:cover", "eks-api-unreachable:admit",
+        "cost-anomaly-contain:lower", "namespace-cost-cap:cap", "provider-failover:point"]
   - parallel:
       - id: cluster
+        title: Search the cluster
         run: incident-leftovers
         with: { runs: "${vars.runs}", since: "${steps.past.detected}", actions: "${steps.past.changedBy}" }
-      - { id: account, run: incident-leftovers-account, with: { runs: "${vars.runs}", since: "${steps.past.detected}" } }
+      - id: account
+        title: Search the account
+        run: incident-leftovers-account
+        with: { runs: "${vars.runs}", since: "${steps.past.detected}" }
+  - set:
+      recorded: >-
+        steps.past.standing.filter(c, c.cleanUpMissed || c.action in vars.stopgapActions
+        || c.runbook + ":" + c.step.substring(c.step.lastIndexOf("/") + 1) in vars.stopgapSteps).map(c, c.line)
 outputs:
-  left: >-
-    chunks(distinct(steps.cluster.left + steps.account.left + steps.past.standing.filter(c, c.cleanUpMissed
-    || c.action in vars.stopgaps || c.runbook + ":" + c.step.substring(c.step.lastIndexOf("/") + 1) in vars.stopgaps)
-    .map(c, c.line)), [50])[?0].orValue([])
+  left: take(distinct(steps.cluster.left + steps.account.left + vars.recorded), 50)
   looked: steps.cluster.looked + steps.account.looked
   unread: steps.cluster.unread + steps.account.unread

@@ -12,3 +12,6 @@ facts.fields.scope: 影響範囲（対象と期間）
 facts.fields.prevention: 再発防止策（1 行に 1 件）
 field.title: ${name} の記入
 todo.title: 再発防止策の追加
+facts.title: インシデントの内容を記入
+fields.title: 報告書への反映
+todos.title: 対策項目の追加

@@ -8,6 +8,7 @@ parameters:
   due: { type: timestamp, description: When the prevention is due }
 steps:
   - id: facts
+    title: Describe the incident
     ask:
       text: 'The report of ${run.incident} still lacks: ${params.missing.join(", ")}. Describe what failed, without blame.'
       who: ["${params.commander}"]
@@ -20,6 +21,7 @@ steps:
       given: >-
         {"occurred": "occurred" in params.missing ? string(steps.facts.occurred) : "", "cause": steps.facts.cause, "scope": steps.facts.scope}
   - id: fields
+    title: Fill in the report
     foreach: { in: 'sort(vars.given.filter(name, vars.given[name].trim() != ""))', as: name }
     steps:
       - id: field
@@ -27,6 +29,7 @@ steps:
         action: incident.update
         with: { op: field, id: "${run.incident}", subject: "${name}", text: "${vars.given[name]}" }
   - id: todos
+    title: Add the action items
     foreach: { in: 'steps.facts.prevention.split("\n").map(line, line.trim()).filter(line, line != "")', as: what }
     steps:
       - id: todo
