@@ -30,3 +30,6 @@ wakeDeployment.title: Deployment に Pod の作成を再試行させる
 wakeDeployment.undo: このアノテーションは動作に影響しません。
 wakeStatefulSet.title: StatefulSet に Pod の作成を再試行させる
 wakeStatefulSet.undo: このアノテーションは動作に影響しません。
+form.title: 設定する値を確認
+put.title: ${params.object} を変更
+restart.title: ${params.workload} を再起動

@@ -16,6 +16,7 @@ parameters:
   downtime: { type: bool, description: Accept that serving pods stop before a fresh one runs }
 steps:
   - id: form
+    title: Confirm the value
     when: '!params.known && params.to != ""'
     ask:
       who: ["@owner"]
@@ -30,6 +31,7 @@ steps:
       restart: params.workload != "" && !params.refused
   - set: { home: 'listed(params.namespace, vars.name)' }
   - id: put
+    title: Change ${params.object}
     lock: workload/${vars.home}/${listed(params.workload, params.object)}
     gate: >-
       Change ${params.field} of ${params.object} from ${listed(params.from, "no value")} to ${listed(vars.to, "no value")}?${vars.restart ?
@@ -110,6 +112,7 @@ steps:
                 patch: { metadata: { annotations: { tasuki.dev/retried-by: "${run.id}" } } } }
         undo: { none: The annotation has no effect. }
       - id: restart
+        title: Restart ${params.workload}
         when: vars.restart
         run: workload-restart
         with: { namespace: "${vars.home}", workload: "${params.workload}", trial: "${params.trial}", downtime: "${params.downtime}" }

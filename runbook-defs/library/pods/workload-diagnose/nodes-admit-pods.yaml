@@ -5,17 +5,18 @@ parameters:
   taint: { type: string, description: "KEY:EFFECT; empty to uncordon" }
 steps:
   - id: read
+    title: Read the nodes
     foreach: { in: params.nodes, as: name, at-most: 5 }
     steps:
       - id: node
         title: Read ${name}
         action: kubernetes.get
         with: { apiVersion: v1, kind: Node, name: "${name}" }
-        keep:                             # KEY:EFFECT and JSON of each; no field of a taint can hold a quote
-          taints: >-
-            result.?spec.?taints.orValue([]).map(t, [string(t["key"]) + ":" + string(t["effect"]),
-            "{" + ["key", "value", "effect", "timeAdded"].filter(k, k in t).map(k, '"' + k + '":"' + string(t[k]) + '"').join(",") + "}"])
+        keep:
+          taints: result.?spec.?taints.orValue([])
+          others: result.?spec.?taints.orValue([]).filter(t, string(t["key"]) + ":" + string(t["effect"]) != params.taint)
   - id: admit
+    title: Let pods onto the nodes
     lock: nodes
     gate: >-
       ${params.taint == "" ? "Uncordon" : "Remove the taint " + params.taint + " from"} ${params.nodes.join(", ")}? Any pod can then
@@ -29,5 +30,5 @@ steps:
           kind: Node
           name: ${one.item}
           field: '${params.taint == "" ? "/spec/unschedulable" : "/spec/taints"}'
-          from: '${params.taint == "" ? "true" : "[" + one.steps.node.taints.orValue([]).map(t, t[1]).join(",") + "]"}'
-          to: '${params.taint == "" ? "" : "[" + one.steps.node.taints.orValue([]).filter(t, t[0] != params.taint).map(t, t[1]).join(",") + "]"}'
+          from: '${params.taint == "" ? "true" : toJson(one.steps.node.taints.orValue([]))}'
+          to: '${params.taint == "" ? "" : toJson(one.steps.node.others.orValue([]))}'

@@ -29,3 +29,21 @@ again.title: 原因の解消とワークロードの稼働を確認
 again.status: ${result.finding.ja}
 more.message: 原因は修正しましたが、問題が残っています。${steps.again.finding.ja}
 fixed.message: '${vars.fixes.map(c, c.fix.object).join(", ")} を修正しました。デプロイ元にも同じ変更を反映し、アラートの解消を確認してください。'
+around.title: 周辺の状況を確認
+elsewhere.title: 最初の原因を、適したランブックとともに引き継ぐ
+release.message: ${vars.found.ja}
+memory.message: ${vars.found.ja}
+node.message: ${vars.found.ja}
+webhook.message: ${vars.found.ja}
+policy.message: ${vars.found.ja}
+job.message: ${vars.found.ja}
+byHand.message: ${vars.found.ja}
+before.title: 診断結果を証跡として保全
+nodes.title: ノードへの Pod の配置を許可
+fields.title: フィールドを復元
+workloads.title: ワークロードを修正
+words:
+  "AWS was not checked: the cluster has no account.": クラスターにアカウントの設定がないため、AWS は確認していません。
+  No AWS resource was found on the path.: 経路上に AWS のリソースは見つかりませんでした。
+  AWS could not be checked.: AWS は確認できませんでした。
+  "{0} {1}": "{0}{1}"

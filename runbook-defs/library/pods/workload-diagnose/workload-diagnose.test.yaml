@@ -120,7 +120,7 @@ cases:
         causes: [{ kind: node-tainted, object: Node/n1, related: true, fix: { action: remove-taint, object: Node/n1, field: "reserved:NoSchedule", names: [n1] } }]
       kubernetes.get: { spec: { taints: [{ key: reserved, value: batch, effect: NoSchedule }, { key: gpu, effect: PreferNoSchedule }] } }
     responders: [{ at: nodes.0/open/admit, by: hanako, approve: true }, { at: nodes.0/open/admit, by: taro, approve: true }]
-    expect: { outcome: done, inputs: { nodes.0/open/admit.0/change: { field: /spec/taints, to: '[{"key":"gpu","effect":"PreferNoSchedule"}]' } } }
+    expect: { outcome: done, inputs: { nodes.0/open/admit.0/change: { field: /spec/taints, to: '[{"effect":"PreferNoSchedule","key":"gpu"}]' } } }
 
   - name: a cordoned node is uncordoned, and an undo cordons it again
     answers:
@@ -319,32 +319,32 @@ cases:
   - name: a release of Argo CD goes to release-rollback
     answers:
       why: { causes: [{ related: true, kind: release, managedBy: { tool: argocd }, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
-    expect: { outcome: handed-over, states: { elsewhere/release: done }, ran: [] }
+    expect: { outcome: handed-over, states: { release: done }, ran: [] }
 
   - name: a limit of Argo CD goes to pod-oom-eviction-recover
     answers:
       why: { causes: [{ related: true, kind: memory-limit, managedBy: { tool: argocd }, fix: { action: raise-memory, namespace: shop, object: Deployment/api } }] }
-    expect: { outcome: handed-over, states: { elsewhere/memory: done }, ran: [] }
+    expect: { outcome: handed-over, states: { memory: done }, ran: [] }
 
   - name: a node that is down goes to node-replace
     answers:
       why: { causes: [{ related: true, kind: node-down, object: Node/n1, fix: { action: manual } }] }
-    expect: { outcome: handed-over, states: { elsewhere/node: done }, ran: [] }
+    expect: { outcome: handed-over, states: { node: done }, ran: [] }
 
   - name: a webhook is bypassed only for a while, by its own runbook
     answers:
       why: { causes: [{ related: true, kind: webhook, fix: { action: set-field, object: ValidatingWebhookConfiguration/rules } }] }
-    expect: { outcome: handed-over, states: { elsewhere/webhook: done }, ran: [] }
+    expect: { outcome: handed-over, states: { webhook: done }, ran: [] }
 
   - name: a new policy goes to network-policy-restore
     answers:
       why: { causes: [{ related: true, kind: network-policy, fix: { action: delete, namespace: shop, object: NetworkPolicy/deny } }] }
-    expect: { outcome: handed-over, states: { elsewhere/policy: done }, ran: [] }
+    expect: { outcome: handed-over, states: { policy: done }, ran: [] }
 
   - name: a failed Job goes to batch-rerun
     answers:
       why: { causes: [{ related: true, kind: job-failed, fix: { action: rerun, namespace: shop, object: Job/bill } }] }
-    expect: { outcome: handed-over, states: { elsewhere/job: done }, ran: [] }
+    expect: { outcome: handed-over, states: { job: done }, ran: [] }
 
   - name: an alert of a mesh names its Service
     alert: { name: TasukiMeshHighLatency, cluster: prod-a, labels: { namespace: shop, workload: api } }

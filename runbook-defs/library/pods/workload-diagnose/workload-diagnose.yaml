@@ -1,3 +1,10 @@
+# Changes  For each of up to three causes, one of these: it uncordons nodes or removes a taint (nodes-admit-pods.yaml); it sets
+#          one field or raises a quota, and restarts the pods that need it (field-restore.yaml); it rolls a release back,
+#          raises a memory limit or restarts pods (workload-fix.yaml).
+# Asks     For one approval of each fix. If a field's earlier value is not recorded, a form asks for the value first.
+# Refuses  It hands over a cause that it has no fix for, an object that GitOps or an operator manages (except for a restart),
+#          and, without "protected", a Role, a Namespace and kube-system. It never removes a finalizer. A fix is held if
+#          somebody has deployed meanwhile, if too few pods would remain, or if the new memory limit fits no node.
 runbook: workload-diagnose
 title: Find out why a workload or service fails, and fix the cause
 category: pods
@@ -53,27 +60,36 @@ preflight:
     title: Find the cause
     action: kubernetes.diagnose
     with: { namespace: "${params.namespace}", of: "${params.workload}" }
-  - { id: around, run: preflight }
-  - { id: aws, title: Ask CloudTrail and AWS Health about the resources on the path, when: 'target.account != "" && size(steps.why.aws) > 0',
-      action: aws.diagnose, with: { resources: "${steps.why.aws}" }, timeout: 1m, on-failure: continue }
+  - { id: around, title: Check for other ongoing problems, run: preflight }
+  - id: aws
+    title: Ask CloudTrail and AWS Health about the resources on the path
+    when: target.account != "" && size(steps.why.aws) > 0
+    action: aws.diagnose
+    with: { resources: "${steps.why.aws}" }
+    timeout: 1m
+    on-failure: continue
 
 decide:
-  - set: { unchecked: 'target.account == ""
-      ? {"en": "AWS was not checked: the cluster has no account.", "ja": "クラスターにアカウントの設定がないため、AWS は確認していません。"}
-      : size(steps.why.aws) == 0 ? {"en": "No AWS resource was found on the path.", "ja": "経路上に AWS のリソースは見つかりませんでした。"}
-      : {"en": "AWS could not be checked.", "ja": "AWS は確認できませんでした。"}' }
-  - set: { found: '{"en": steps.why.finding.en + " " + steps.aws.finding.optMap(f, f.en).orValue(vars.unchecked.en),
-      "ja": steps.why.finding.ja + steps.aws.finding.optMap(f, f.ja).orValue(vars.unchecked.ja)}' }
-  - set: { related: 'steps.why.causes.filter(c, c.related && params.only in ["", c.object, c.fix.object])' }
   - set:
+      unchecked: >-
+        translated(target.account == "" ? "AWS was not checked: the cluster has no account."
+        : size(steps.why.aws) == 0 ? "No AWS resource was found on the path." : "AWS could not be checked.")
+      related: steps.why.causes.filter(c, c.related && params.only in ["", c.object, c.fix.object])
+      podKinds: '["Deployment", "StatefulSet", "DaemonSet"]'
+      fieldKinds: >-                      # those that field-restore has a step for
+        ["ConfigMap", "Deployment", "HorizontalPodAutoscaler", "Ingress", "Namespace", "NetworkPolicy", "ResourceQuota",
+        "Role", "Service", "StatefulSet"]
+  - set:
+      found: translated(fill("{0} {1}", steps.why.finding.en, steps.aws.finding.optMap(f, f.en).orValue(vars.unchecked.en)))
+      kindsByFix: '{"roll-back": vars.podKinds, "raise-memory": vars.podKinds, "restart": vars.podKinds, "set-field": vars.fieldKinds}'
+  - set:                                  # the causes that this runbook has a fix for
       possible: >-
         vars.related.filter(c, c.fix.action in ["uncordon", "remove-taint", "raise-quota"]
-        || c.fix.action in ["roll-back", "raise-memory", "restart"] && c.fix.object.matches("^(Deployment|StatefulSet|DaemonSet)/")
-        || c.fix.action == "set-field" && c.kind != "finalizer" && c.fix.object.matches(
-        "^(ConfigMap|Deployment|HorizontalPodAutoscaler|Ingress|Namespace|NetworkPolicy|ResourceQuota|Role|Service|StatefulSet)/"))
-  - set:                                  # GitOps or an operator would revert the change
+        || c.kind != "finalizer" && c.fix.object.split("/")[0] in vars.kindsByFix[?c.fix.action].orValue([]))
+  - set:                                  # without those that GitOps or an operator would revert
       own: vars.possible.filter(c, c.fix.action == "restart" || !(c.managedBy.tool in ["argocd", "flux", "controller"]))
-  - set: { fixes: 'vars.own.filter(c, params.protected || !c.fix.object.matches("^(Namespace|Role)/") && c.fix.namespace != "kube-system")' }
+  - set:                                  # without the protected ones
+      fixes: vars.own.filter(c, params.protected || !c.fix.object.matches("^(Namespace|Role)/") && c.fix.namespace != "kube-system")
   - id: nothing
     when: size(vars.related) == 0
     finish:
@@ -86,39 +102,78 @@ decide:
       message: >-
         ${vars.found.en} ${vars.own[0].fix.object} is protected. Change it manually, or allow it with may-change and RBAC and
         start again with protected=true.
-  - { id: elsewhere, when: size(vars.fixes) == 0, run: cause-hand-over,   # ends the run
-      with: { finding: "${vars.found.en}", findingJa: "${vars.found.ja}", kind: "${vars.related[0].kind}",
-              action: "${vars.related[0].fix.action}", object: "${listed(vars.related[0].fix.object, vars.related[0].object)}",
-              namespace: "${listed(vars.related[0].fix.namespace, vars.related[0].namespace)}", tool: "${vars.related[0].managedBy.tool}" } }
+  - id: elsewhere
+    title: Hand the first cause over, with the runbook that fits it
+    when: size(vars.fixes) == 0
+    steps:
+      - set:
+          kind: vars.related[0].kind
+          action: vars.related[0].fix.action
+          tool: vars.related[0].managedBy.tool
+          home: listed(vars.related[0].fix.namespace, vars.related[0].namespace)
+          object: listed(vars.related[0].fix.object, vars.related[0].object)
+      - set: { name: 'vars.object.split("/")[?1].orValue("")' }
+      - id: release
+        when: vars.action == "roll-back" && vars.tool == "argocd"
+        finish: { outcome: handed-over, message: "${vars.found.en}", next: release-rollback,
+                  with: { namespace: "${vars.home}", workload: "${vars.object}" } }
+      - id: memory
+        when: vars.action == "raise-memory" && vars.tool == "argocd"
+        finish: { outcome: handed-over, message: "${vars.found.en}", next: pod-oom-eviction-recover,
+                  with: { namespace: "${vars.home}", workload: "${vars.object}" } }
+      - id: node
+        when: vars.kind == "node-down" && vars.object.startsWith("Node/")
+        finish: { outcome: handed-over, message: "${vars.found.en}", next: node-replace, with: { node: "${vars.name}" } }
+      - id: webhook
+        when: vars.kind == "webhook" && vars.action == "set-field"
+        finish: { outcome: handed-over, message: "${vars.found.en}", next: admission-webhook-bypass, with: { bypass: true } }
+      - id: policy
+        when: vars.action == "delete" && vars.object.startsWith("NetworkPolicy/") && vars.tool == ""
+        finish: { outcome: handed-over, message: "${vars.found.en}", next: network-policy-restore,
+                  with: { namespace: "${vars.home}", policy: "${vars.name}", delete: true } }
+      - id: job
+        when: vars.action == "rerun"
+        finish: { outcome: handed-over, message: "${vars.found.en}", next: batch-rerun,
+                  with: { namespace: "${vars.home}", job: "${vars.name}" } }
+      - id: byHand
+        finish: { outcome: handed-over, message: "${vars.found.en}" }
   - id: finding
     when: run.mode == "diagnose"
     finish: { outcome: done, message: '${vars.found.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.' }
 
 protect:
-  - { id: before, action: kubernetes.diagnose, with: { namespace: "${params.namespace}", of: "${params.workload}" },
-      keep: { available: result.available }, evidence: The diagnosis before any change }
+  - id: before
+    title: Save the diagnosis as evidence
+    action: kubernetes.diagnose
+    with: { namespace: "${params.namespace}", of: "${params.workload}" }
+    keep: { available: result.available }
+    evidence: The diagnosis before any change
 
-act:
-  - set:                                  # fields first: new pods need them
+act:                                      # nodes and fields first: new pods need them
+  - set:
       ofPods: vars.fixes.filter(c, c.fix.action in ["roll-back", "raise-memory", "restart"])
-      left: steps.why.causes.filter(c, c.related).map(c, c.kind + c.object).filter(k, !vars.fixes.exists(c, c.kind + c.object == k))
+      left: >-                            # the causes that this run does not fix
+        steps.why.causes.filter(c, c.related).map(c, c.kind + c.object).filter(k, !vars.fixes.exists(c, c.kind + c.object == k))
       trial: 'params.steady < duration("1m") ? params.steady : duration("1m")'
   - id: nodes
+    title: Let pods onto nodes
     foreach: { in: 'vars.fixes.filter(c, c.fix.action in ["uncordon", "remove-taint"])', as: cause, max: 3 }
     steps:
       - { id: open, run: nodes-admit-pods, with: { nodes: "${cause.fix.names}", taint: "${cause.fix.field}" } }
   - id: fields
+    title: Put fields back
     foreach: { in: 'vars.fixes.filter(c, c.fix.action in ["set-field", "raise-quota"])', as: cause, max: 3 }
     steps:
       - id: field
         run: field-restore
         with:
           { namespace: "${cause.fix.namespace}", object: "${cause.fix.object}", field: "${cause.fix.field}", known: "${cause.fix.known}",
-            from: '${cause.fix.action == "set-field" ? cause.fix.before : "\"" + cause.fix.before + "\""}',
-            to: '${cause.fix.action == "set-field" ? cause.fix.after : "\"" + cause.fix.after + "\""}',
+            from: '${cause.fix.action == "set-field" ? cause.fix.before : toJson(cause.fix.before)}',
+            to: '${cause.fix.action == "set-field" ? cause.fix.after : toJson(cause.fix.after)}',
             workload: "${cause.fix.thenRestart}", refused: '${cause.kind in ["quota", "pod-security"]}',
             trial: "${vars.trial}", downtime: "${params.downtime}" }
   - id: workloads
+    title: Fix workloads
     foreach: { in: vars.ofPods, as: cause, max: 3 }
     steps:
       - id: pods

@@ -15,3 +15,9 @@ app.title: ワークロード、Pod、リリース履歴を確認
 back.gate: ${params.workload} をリビジョン ${params.from} から ${params.to} に切り戻しますか？リリースでデータ移行が行われていないことを確認してください。
 memory.gate: ${params.workload} の ${params.container} のメモリ上限を ${params.oldLimit} から ${params.limit} に引き上げ、Pod を入れ替えますか？
 restart.gate: '${params.workload} の${params.all ? "すべての Pod " : "異常な Pod "}を再起動しますか？'
+proof.title: 異常な Pod のログを保全
+checks.title: リリースを切り戻せるかを確認
+back.title: ${params.workload} を切り戻し
+memory.title: ${params.workload} のメモリ上限を引き上げ
+restart.title: ${params.workload} を再起動
+settle.title: ${params.workload} の Pod が Ready になることを確認

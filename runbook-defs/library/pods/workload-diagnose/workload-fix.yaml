@@ -18,10 +18,12 @@ steps:
     action: kubernetes.workload
     with: { namespace: "${params.namespace}", of: "${params.workload}", toRevision: "${params.to}" }
   - id: proof
+    title: Save the logs of a failing pod as evidence
     when: steps.app.fault.pod != ""
     run: workload-evidence
     with: { namespace: "${params.namespace}", pod: "${steps.app.fault.pod}", container: "${steps.app.fault.container}" }
   - id: checks
+    title: Can the release be rolled back?
     when: params.action == "roll-back"
     run: release-checks
     with: { images: "${steps.app.release.previousImages}", forwardOnly: "${steps.app.release.forwardOnly}" }
@@ -33,12 +35,14 @@ steps:
                                  downtime: '${params.downtime || params.action == "restart"}' }
         steps:
           - id: back
+            title: Roll ${params.workload} back
             when: params.action == "roll-back"
             gate: Roll ${params.workload} back from revision ${params.from} to ${params.to}? Check that the release migrated no data.
             run: workload-roll-back
             with: { namespace: "${params.namespace}", workload: "${params.workload}", from: "${params.from}", to: "${params.to}",
                     trial: "${params.trial}" }
           - id: memory
+            title: Raise the memory limit of ${params.workload}
             when: params.action == "raise-memory"
             gate: Raise the memory limit of ${params.container} in ${params.workload} from ${params.oldLimit} to ${params.limit}, and replace its pods?
             guards:
@@ -47,11 +51,13 @@ steps:
             with: { namespace: "${params.namespace}", workload: "${params.workload}", container: "${params.container}",
                     limit: "${params.limit}", request: "", from: "${vars.revision}", trial: "${params.trial}" }
           - id: restart
+            title: Restart ${params.workload}
             when: params.action == "restart"
             gate: 'Restart ${params.all ? "all pods" : "the failing pods"} of ${params.workload}?'
             run: workload-restart
             with: { namespace: "${params.namespace}", workload: "${params.workload}", all: "${params.all}",
                     trial: "${params.trial}", downtime: "${params.downtime}" }
       - id: settle
+        title: The pods of ${params.workload} are Ready
         run: workload-settle
         with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: 5s }

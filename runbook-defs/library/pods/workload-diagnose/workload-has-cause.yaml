@@ -5,6 +5,7 @@ parameters:
   workload: { type: string, description: Kind and name of what fails; empty for the whole namespace }
 steps:
   - id: latest
+    title: Diagnose again
     action: kubernetes.diagnose
     with: { namespace: "${params.namespace}", of: "${params.workload}" }
     keep: { found: "result.causes.exists(c, c.related)", partial: "result.unread.exists(u, u.why in ['slow', 'failed'])" }
