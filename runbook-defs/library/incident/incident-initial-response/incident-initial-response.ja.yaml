@@ -37,3 +37,10 @@ ticket.title: チケットの起票
 link.title: チケットをカードに掲載
 diagnose.title: 候補のランブックによる診断
 opened.message: '以降の対応は ${steps.open.id}（${steps.incident.severity}）で行います。検出: ${listed(vars.seen, "なし（正常とは限りません）")}。${steps.probes.cause.ja}'
+words:
+  "The first triage found: {0}.": "一次切り分けで検出: {0}。"
+  nothing, which is not an all-clear: なし（正常とは限りません）
+  "Not probed: {0}. Runbooks that fit: {1}.": "点検できなかった項目: {0}。候補のランブック: {1}。"
+  none: なし
+  "{0}. May be affected: {1}. The cause is under investigation.": "{0}。影響の可能性: {1}。原因を調査中です。"
+  not known: 不明

@@ -3,7 +3,7 @@ given:
   target: { name: prod-a }
   params: { summary: Checkout fails, service: shop, category: storage }
   answers:
-    probes/claims: { items: [{ namespace: shop, name: data, ready: false }] }
+    probes/claims: { symptoms: [{ kind: claim-unbound, namespace: shop, name: data, summary: PVC Pending 1 }] }
     around/health: {}
     around/alerts: { names: [ShopErrors] }
     around/freeze: {}
@@ -81,7 +81,7 @@ cases:
       ran: [open, fact, news, diagnose]
       inputs:
         open: { impact: unknown, atLeast: SEV4 }
-        fact: { text: "一次切り分けで検出: なし（正常とは限りません）. 点検できなかった項目: PVC. 候補のランブック: release-rollback." }
+        fact: { text: "一次切り分けで検出: なし（正常とは限りません）。 点検できなかった項目: PVC。候補のランブック: release-rollback。" }
 
   - name: an incident that is joined keeps its status update and ticket
     answers:
@@ -92,13 +92,19 @@ cases:
   - name: many unhealthy nodes are SEV2 though no user is affected, and one of them is diagnosed
     params: { category: node, impact: none }
     answers:
-      probes/nodes: { items: [{ name: n1 }, { name: n2 }, { name: n3, ready: true }] }
+      probes/nodes: { total: 3, symptoms: [{ kind: node-not-ready, count: 2, name: n1, summary: Node NotReady 2/3 (n1) }] }
     expect:
       outcome: done
       message: Node NotReady 2/3 (n1)
       inputs:
         open: { impact: none, atLeast: SEV2 }
         diagnose: { candidates: [node-replace patience=5s node=n1, db-failover, release-rollback] }
+
+  - name: a fifth of the nodes is not yet SEV2
+    params: { category: node, impact: none }
+    answers:
+      probes/nodes: { total: 10, symptoms: [{ kind: node-not-ready, count: 2, name: n1, summary: Node NotReady 2/10 (n1) }] }
+    expect: { outcome: done, inputs: { open: { atLeast: SEV4 } } }
 
   - name: an exporter that the catalogue does not know has the severity of its alert
     params: { service: kube-prometheus-stack-prometheus-node-exporter, alertName: NodeFilesystemSpaceFillingUp }
@@ -146,28 +152,28 @@ cases:
     target: { name: prod-a, eks: prod-a }
     answers:
       probes/api: { ok: false }
-      probes/nodes: { items: [{ name: n1, ready: true }] }
+      probes/nodes: { total: 1 }
       probes/pods:
-        items:
-          - { namespace: shop, name: web-1, waiting: CrashLoopBackOff }
-          - { namespace: shop, name: web-2, waiting: ErrImagePull, phase: Pending, nodeName: n1 }
-          - { namespace: mail, name: send-1, phase: Pending }
-      probes/network: { items: [{ name: coredns-1 }] }
+        symptoms:
+          - { kind: crash-loop, namespace: shop, name: web-1, summary: Pod CrashLoopBackOff 1 (shop/web-1) }
+          - { kind: image-pull, namespace: shop, name: web-2, summary: Pod ImagePullBackOff 1 (shop/web-2) }
+          - { kind: unscheduled, namespace: mail, name: send-1, summary: Pod Pending 1 }
+      probes/network: { symptoms: [{ kind: dns-down, summary: DNS/CNI NotReady 1 }] }
       deployments:
         items:
           - { namespace: shop, name: shop, replicas: 3, updatedReplicas: 1 }
           - { namespace: istio-system, name: istiod, replicas: 1, updatedReplicas: 1 }
       mesh: { samples: [{ labels: { destination_service_namespace: shop, destination_service_name: cart }, value: 0.5 }] }
-      jobs: { items: [{ namespace: shop, name: bill-x, owner: Job/bill, created: now-1h }] }
+      jobs: { symptoms: [{ kind: job-failed, namespace: shop, name: bill, summary: Pod Failed 1 (shop/Job/bill) }] }
       eks: { cluster: { status: ACTIVE } }
       addons: { addons: [vpc-cni] }
       addon: { addon: { status: DEGRADED } }
       databases: { dbInstances: [{ dbInstanceIdentifier: orders, dbInstanceStatus: storage-full }] }
       probes/account/alarms:
-        metricAlarms:
-          - { alarmName: a, namespace: AWS/ApiGateway, metricName: 5XXError, dimensions: [{ name: ApiName, value: pay }] }
-          - { alarmName: b, namespace: AWS/Usage, metricName: ResourceCount, dimensions: [{ name: Service, value: EC2 }] }
-          - { alarmName: TargetTracking-low, namespace: AWS/DynamoDB }
+        alarms:
+          - { namespace: AWS/ApiGateway, metric: 5XXError, resource: pay }
+          - { namespace: AWS/Usage, metric: ResourceCount, resource: ec2 }
+          - { namespace: Shop, metric: Orders }
       trails: { trailList: [] }
       recorders: { configurationRecordersStatus: [{ name: main }] }
       detectors: { detectorIds: [d1] }
@@ -199,7 +205,7 @@ cases:
   - name: a pod of another namespace is not blamed, and finding nothing is not an all-clear
     params: { category: ci-cd }
     answers:
-      probes/pods: { items: [{ namespace: mail, name: send-1, waiting: CrashLoopBackOff }] }
+      probes/pods: { symptoms: [{ kind: crash-loop, namespace: mail, name: send-1, summary: Pod CrashLoopBackOff 1 (mail/send-1) }] }
       deployments: { items: [{ namespace: store, name: shop, replicas: 1, updatedReplicas: 1 }] }
       probes/why: { finding: { en: No cause was found. } }
     expect:
@@ -211,7 +217,7 @@ cases:
     mode: diagnose
     params: { category: pod, namespace: store }
     answers:
-      probes/pods: { items: [{ namespace: store, name: web-1, waiting: CrashLoopBackOff }] }
+      probes/pods: { symptoms: [{ kind: crash-loop, namespace: store, name: web-1, summary: Pod CrashLoopBackOff 1 (store/web-1) }] }
       probes/why: { error: denied }
     expect: { outcome: done, message: "Pod CrashLoopBackOff 1 (store/web-1). Not probed: Workload." }
 
@@ -234,3 +240,45 @@ cases:
       databases: { truncated: true, dbInstances: [{ dbInstanceIdentifier: new, dbInstanceStatus: creating }] }
       probes/account/alarms: { truncated: true }
     expect: { message: "Found: nothing, which is not an all-clear. Not probed: CloudWatch, RDS." }
+
+  - name: an alarm without a runbook is a finding, and more than five are counted
+    mode: diagnose
+    params: { category: all, service: "" }
+    answers:
+      probes/api: { ok: true }
+      kubernetes.symptoms: {}
+      probes/claims: {}
+      deployments: {}
+      mesh: {}
+      eks: { cluster: { status: ACTIVE } }
+      addons: {}
+      databases: {}
+      probes/account/alarms:
+        alarms:
+          - { name: system-check, namespace: AWS/EC2, metric: StatusCheckFailed_System }
+          - { name: shop-down }
+          - { name: orders, namespace: Shop }
+          - { name: carts, namespace: Shop }
+          - { name: mails, namespace: Shop }
+          - { name: bill-errors, namespace: AWS/Lambda, resource: bill }
+      trails: { trailList: [{ trailARN: "arn:aws:cloudtrail:ap-northeast-1:123456789012:trail/main" }] }
+      trail: { isLogging: true }
+      recorders: {}
+      detectors: { detectorIds: [d1] }
+      threats: {}
+    expect:
+      message: >-
+        Found: CloudWatch ALARM 6, Alarm bill-errors, Alarm system-check, Alarm shop-down, Alarm orders, Alarm carts.
+        Not probed: nothing. Matching runbooks: lambda-failure-recover, release-rollback.
+
+  - name: an account without a trail is a finding
+    mode: diagnose
+    params: { category: audit-trail }
+    answers: { eks: { cluster: { status: ACTIVE, logging: { clusterLogging: [{ enabled: true, types: [audit] }] } } }, trails: {}, recorders: {} }
+    expect: { message: "Found: CloudTrail NO TRAIL. Not probed: nothing." }
+
+  - name: GuardDuty without a detector is not probed
+    mode: diagnose
+    params: { category: security }
+    answers: { detectors: {} }
+    expect: { message: "Found: nothing, which is not an all-clear. Not probed: GuardDuty." }

@@ -1,3 +1,7 @@
+# Changes  Nothing in the cluster or its account: the probes (incident-probes.yaml) only read. It opens or joins an incident,
+#          which pages responders. It adds the findings, a status update and a ticket, and starts other runbooks in diagnose mode.
+# Asks     Nobody. It needs no approval.
+# Refuses  Nothing, but it ends before anyone is paged if its alert is over. A probe that fails is listed as not probed.
 runbook: incident-initial-response
 title: The first fifteen minutes of an incident
 category: incident
@@ -46,8 +50,10 @@ triggers:
 
 preflight:
   - parallel:
-      - { id: probes, title: Quick probes, run: incident-probes, with: { category: "${params.category}", service: "${params.service}", namespace: "${params.namespace}",
-          workload: "${params.workload}" } }
+      - id: probes
+        title: Quick probes
+        run: incident-probes
+        with: { category: "${params.category}", service: "${params.service}", namespace: "${params.namespace}", workload: "${params.workload}" }
       - { id: around, title: Check for other ongoing problems, run: preflight }
       - id: service
         title: Who uses ${params.service}?
@@ -67,24 +73,26 @@ preflight:
 decide:
   - set:
       tier: tier(steps.service.tier.orValue(""))
-      byAlert: params.alertName != "" && params.impact == "unknown" && !steps.service.found.orValue(false)
+      byAlert: >-                         # nothing but the alert's severity says how bad it is
+        params.alertName != "" && params.impact == "unknown" && !steps.service.found.orValue(false)
       hit: 'steps.service.usedBy.orValue([]) + steps.service.partners.orValue([]) + [steps.service.users.orValue("")].filter(u, u != "")'
       found: steps.probes.findings + steps.around.awsIssues.map(i, "AWS " + i)
       candidates: steps.probes.candidates + steps.service.runbooks.orValue([]) + steps.fitting.ids.orValue([])
   - set:
       impact: 'params.impact != "unknown" || vars.tier == "" ? params.impact : vars.tier in ["0", "1"] ? "most" : "some"'
       major: vars.tier in ["0", "1", "2"] && params.impact != "none" || steps.probes.wide    # SEV2 at least
-      seen: chunks(vars.found, [8])[?0].orValue([])
-      whom: chunks(vars.hit, [8])[?0].orValue([])
-      next: chunks(distinct(vars.candidates.map(c, c.split(" ")[0])), [8])[?0].orValue([])
+      alertLevel: '{"critical": "SEV2", "high": "SEV3"}[?params.alertSeverity].orValue("SEV4")'
+      seen: 'take(vars.found, 8) + (size(vars.found) > 8 ? [fill("+{0}", size(vars.found) - 8)] : [])'
+      whom: take(vars.hit, 8)
+      next: take(distinct(vars.candidates.map(c, c.split(" ")[0])), 8)
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
         Users affected: ${vars.impact} (${listed(vars.whom, "the catalogue does not say who")}). Found: ${listed(vars.seen,
-        "nothing, which is not an all-clear")}.${steps.probes.cause.en} Not probed: ${listed(steps.probes.unread, "nothing")}. Matching runbooks: ${listed(vars.next, "none")}. It
-        would open an incident and page responders; nobody was paged.
+        "nothing, which is not an all-clear")}.${steps.probes.cause.en} Not probed: ${listed(steps.probes.unread, "nothing")}.
+        Matching runbooks: ${listed(vars.next, "none")}. It would open an incident and page responders; nobody was paged.
 
 act:
   - id: open
@@ -96,12 +104,20 @@ act:
       # An incident without a service would take in the later alerts of every service.
       service: '${params.service == "" && params.alertName != "" ? target.name : params.service}'
       impact: '${vars.byAlert ? "none" : vars.impact}'    # "unknown" would give SEV1
-      atLeast: '${vars.major ? "SEV2" : vars.byAlert ? {"critical": "SEV2", "high": "SEV3"}[?params.alertSeverity].orValue("SEV4") : "SEV4"}'
+      atLeast: '${vars.major ? "SEV2" : vars.byAlert ? vars.alertLevel : "SEV4"}'
       why: 'impact: ${vars.impact}${vars.tier == "" ? "" : ", tier: " + vars.tier}${vars.byAlert ? ", alert: " + params.alertSeverity : ""}'
       security: ${params.security}
       detected: ${params.detected}
   - { id: incident, title: Read the incident, action: incident.get, with: { id: "${steps.open.id}" } }
-  - set: { ja: steps.incident.language == "ja", none: 'steps.incident.language == "ja" ? "なし" : "none"', cause: 'steps.probes.cause[steps.incident.language == "ja" ? "ja" : "en"].trim()' }
+  - set:
+      language: 'steps.incident.language == "ja" ? "ja" : "en"'    # the incident's, which may differ from the run's
+      findings: >-
+        translated(fill("The first triage found: {0}.", listed(vars.seen, "nothing, which is not an all-clear")))
+      followUp: >-
+        translated(fill("Not probed: {0}. Runbooks that fit: {1}.", listed(steps.probes.unread, "none"), listed(vars.next, "none")))
+      update: >-
+        translated(fill("{0}. May be affected: {1}. The cause is under investigation.", params.summary, listed(vars.whom, "not known")))
+  - set: { cause: "steps.probes.cause[vars.language].trim()" }
   - id: record
     title: Record what was found
     on-failure: continue                  # responders have been paged; what one system refuses must not hold up the rest
@@ -112,21 +128,17 @@ act:
         with:
           op: fact
           id: ${steps.open.id}
-          text: >-
-            ${steps.open.changed ? "" : params.summary + ". "}${vars.ja ? "一次切り分けで検出" : "The first triage found"}: ${listed(vars.seen, vars.ja ? "なし（正常とは限りません）" : "nothing, which is not an all-clear")}.
-            ${vars.ja ? "点検できなかった項目" : "Not probed"}: ${listed(steps.probes.unread, vars.none)}.
-            ${vars.ja ? "候補のランブック" : "Runbooks that fit"}: ${listed(vars.next, vars.none)}.
-      - { id: cause, title: Note the diagnosis, when: vars.cause != "", action: incident.update, with: { op: fact, id: "${steps.open.id}", text: "${vars.cause}" } }
+          text: '${steps.open.changed ? "" : params.summary + ". "}${vars.findings[vars.language]} ${vars.followUp[vars.language]}'
+      - id: cause
+        title: Note the diagnosis
+        when: vars.cause != ""
+        action: incident.update
+        with: { op: fact, id: "${steps.open.id}", text: "${vars.cause}" }
       - id: news
         title: Post the first status update
         when: steps.open.changed          # an incident that was joined has its own
         action: incident.update
-        with:
-          op: news
-          id: ${steps.open.id}
-          text: >-
-            ${params.summary}. ${vars.ja ? "影響の可能性" : "May be affected"}: ${listed(vars.whom, vars.ja ? "不明" : "not
-            known")}. ${vars.ja ? "原因を調査中です。" : "The cause is under investigation."}
+        with: { op: news, id: "${steps.open.id}", text: "${vars.update[vars.language]}" }
       - id: ticket
         title: Open the ticket
         when: steps.incident.project != "" && steps.incident.ticket == ""
@@ -147,7 +159,7 @@ act:
         title: Run the matching runbooks in diagnose mode
         when: size(vars.candidates) > 0
         action: incident.diagnose
-        with: { id: "${steps.open.id}", candidates: "${chunks(vars.candidates, [30])[0]}", known: "${steps.probes.known}" }
+        with: { id: "${steps.open.id}", candidates: "${take(vars.candidates, 30)}", known: "${steps.probes.known}" }
   - id: opened
     finish:
       outcome: done

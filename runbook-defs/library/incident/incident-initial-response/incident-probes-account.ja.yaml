@@ -8,3 +8,4 @@ trail.title: ${arn} の配信状況
 recorders.title: AWS Config の記録状況
 detectors.title: GuardDuty の有効化状況
 threats.title: 1 日以内の GuardDuty の重大な検出結果
+eachTrail.title: 証跡の配信状況

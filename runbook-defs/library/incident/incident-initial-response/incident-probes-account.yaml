@@ -3,22 +3,20 @@ title: Quick probes of databases, the audit trail, threats and alarms
 parameters:
   category: { type: string, max: 20, description: One of the 14 categories or all }
 steps:
-  - set:                                  # namespace of an alarm: category, runbook, its parameter, the dimension for that
-      alarmed: >-
-        {"AWS/DynamoDB": ["database", "nosql-capacity-recover", "table", "TableName"],
-        "AWS/ElastiCache": ["database", "nosql-capacity-recover", "cacheNode", "CacheClusterId"],
-        "AWS/ApiGateway": ["external-services", "api-gateway-recover", "api", "ApiName"],
-        "AWS/WAFV2": ["external-services", "edge-attack-mitigate", "webAcl", "WebACL"],
-        "AWS/SQS": ["external-services", "third-party-outage-degrade", "deadLetters", "QueueName"],
-        "AWS/Lambda": ["batch", "lambda-failure-recover", "name", "FunctionName"],
-        "AWS/Events": ["batch", "schedule-and-event-recover", "name", "RuleName"],
-        "AWS/Usage": ["cost-and-quota", "quota-raise", "", ""], "AWS/Billing": ["cost-and-quota", "cost-anomaly-contain", "", ""]}
+  - set:
+      alarms: >-                          # by the namespace of an alarm: its category, its runbook, and the parameter for its resource
+        {"AWS/DynamoDB": {"category": "database", "runbook": "nosql-capacity-recover", "parameter": "table"},
+        "AWS/ElastiCache": {"category": "database", "runbook": "nosql-capacity-recover", "parameter": "cacheNode"},
+        "AWS/ApiGateway": {"category": "external-services", "runbook": "api-gateway-recover", "parameter": "api"},
+        "AWS/WAFV2": {"category": "external-services", "runbook": "edge-attack-mitigate", "parameter": "webAcl"},
+        "AWS/SQS": {"category": "external-services", "runbook": "third-party-outage-degrade", "parameter": "deadLetters"},
+        "AWS/Lambda": {"category": "batch", "runbook": "lambda-failure-recover", "parameter": "name"},
+        "AWS/Events": {"category": "batch", "runbook": "schedule-and-event-recover", "parameter": "name"},
+        "AWS/Usage": {"category": "cost-and-quota", "runbook": "quota-raise", "parameter": "service"},
+        "AWS/Billing": {"category": "cost-and-quota", "runbook": "cost-anomaly-contain", "parameter": ""}}
       planned: >-                         # states of a database that someone asked for; a failover does not help
         "^(available|backing-up|creating|modifying|starting|stop|delet|renaming|upgrading|maintenance|moving|converting|resetting"
         + "|configuring|storage-(config|init|optim))"
-      quotaCodes: >-                      # as in the trigger of quota-raise
-        {"CloudWatch": "monitoring", "Step Functions": "states", "EventBridge": "events", "EFS": "elasticfilesystem",
-        "EMR": "elasticmapreduce", "EMR Serverless": "emr-serverless", "EC2 Auto Scaling": "autoscaling", "Prometheus": "aps"}
   - on-failure: continue
     parallel:
       - id: databases
@@ -28,25 +26,20 @@ steps:
         with: { service: rds, operation: DescribeDBInstances, limit: 1000 }
         keep:
           cut: result.truncated
-          hits: >-
-            chunks(result.dbInstances.filter(d, !d.dbInstanceStatus.matches(vars.planned))
-            .map(d, ["RDS " + d.dbInstanceIdentifier + " " + d.dbInstanceStatus, d.dbClusterIdentifier == ""
-            ? "db-failover kind=instance database=" + d.dbInstanceIdentifier
-            : "db-failover database=" + d.dbClusterIdentifier]), [3])[?0].orValue([])
+          down: >-
+            take(result.dbInstances.filter(d, !d.dbInstanceStatus.matches(vars.planned)), 3)
+            .map(d, {"name": d.dbInstanceIdentifier, "status": d.dbInstanceStatus, "cluster": d.dbClusterIdentifier})
         timeout: 1m
       - id: alarms
         title: Which CloudWatch alarms are firing?
         when: params.category in ["all", "database", "external-services", "batch", "cost-and-quota"]
-        action: aws.call
-        with: { service: cloudwatch, operation: DescribeAlarms, limit: 2000, params: { stateValue: ALARM } }
-        keep:                             # those of target tracking are on whenever there is little to do
+        action: aws.alarms
+        keep:
           cut: result.truncated
-          hits: >-
-            chunks(result.metricAlarms.filter(a, a.namespace in vars.alarmed && !a.alarmName.startsWith("TargetTracking-")
-            && params.category in ["all", vars.alarmed[a.namespace][0]]).map(a, ["Alarm " + a.namespace + " " + a.metricName,
-            ([vars.alarmed[a.namespace][1]] + a.dimensions.filter(d, d.name == vars.alarmed[a.namespace][3])
-            .map(d, vars.alarmed[a.namespace][2] + "=" + d.value) + a.dimensions.filter(d, a.namespace == "AWS/Usage" && d.name == "Service")
-            .map(d, "service=" + vars.quotaCodes[?d.value].orValue(d.value.lowerAscii().replace(" ", "")))).join(" ")]), [5])[?0].orValue([])
+          known: >-
+            take(result.alarms.filter(a, a.namespace in vars.alarms && params.category in ["all", vars.alarms[a.namespace].category]), 5)
+          others: take(result.alarms.filter(a, params.category == "all" && !(a.namespace in vars.alarms)), 5).map(a, a.name)
+          count: size(result.alarms.filter(a, params.category in ["all", vars.alarms[?a.namespace].?category.orValue("")]))
         timeout: 1m
       - when: params.category in ["all", "audit-trail"]
         steps:
@@ -54,9 +47,10 @@ steps:
             title: Which trails are there?
             action: aws.call
             with: { service: cloudtrail, operation: DescribeTrails }
-            keep: { arns: "chunks(result.trailList.map(t, t.trailARN), [20])[?0].orValue([])", cut: size(result.trailList) > 20 }
+            keep: { arns: "take(result.trailList, 20).map(t, t.trailARN)", cut: size(result.trailList) > 20 }
             timeout: 1m
           - id: eachTrail
+            title: Do the trails deliver?
             foreach: { in: "steps.trails.arns.orValue([])", as: arn, at-most: 5 }
             steps:
               - id: trail
@@ -103,17 +97,34 @@ steps:
             timeout: 1m
   - set:
       trails: steps.eachTrail.orValue([])
+      allTrailsRead: '!steps.trails.cut.orValue(false) && steps.eachTrail.orValue([]).all(t, t.steps.trail.fault.hasValue())'
+      alarmCount: steps.alarms.count.orValue(0)
+      threatCount: steps.threats.count.orValue("0")
   - set:
+      brokenTrails: >-
+        vars.trails.map(t, {"arn": t.item, "fault": t.steps.trail.fault.orValue("")}).filter(t, t.fault != "")
+      partly: >-                          # which probes have read only a part
+        {"RDS": steps.databases.cut.orValue(false), "CloudWatch": steps.alarms.cut.orValue(false),
+        "CloudTrail": !vars.allTrailsRead, "GuardDuty": state.detectors == "done" && state.threats != "done"}
       states: >-
-        {"RDS": steps.databases.cut.orValue(false) ? "failed" : state.databases,
-        "CloudWatch": steps.alarms.cut.orValue(false) ? "failed" : state.alarms, "Config": state.recorders,
-        "CloudTrail": !steps.trails.cut.orValue(false) && vars.trails.all(t, t.steps.trail.fault.hasValue()) ? state.trails : "failed",
-        "GuardDuty": state.detectors == "done" && state.threats != "done" ? "failed" : state.detectors}
+        {"RDS": state.databases, "CloudWatch": state.alarms, "Config": state.recorders, "CloudTrail": state.trails, "GuardDuty": state.detectors}
+  - set:                                  # each hit is [finding, runbook with its parameters]
+      ofDatabases: >-
+        steps.databases.down.orValue([]).map(d, [fill("RDS {0} {1}", d.name, d.status),
+        d.cluster == "" ? "db-failover kind=instance database=" + d.name : "db-failover database=" + d.cluster])
+      ofThreats: 'vars.threatCount == "0" ? [] : [["GuardDuty HIGH " + vars.threatCount, ""]]'
+      noTrail: 'state.trails == "done" && size(vars.trails) == 0 ? [["CloudTrail NO TRAIL", ""]] : []'
+      ofTrails: >-
+        vars.brokenTrails.map(t, [fill("CloudTrail {0} {1}", t.arn.split("/")[?1].orValue(t.arn), t.fault), "cloud-audit-restore trail=" + t.arn])
+      ofKnownAlarms: >-
+        steps.alarms.known.orValue([]).map(a, cel.bind(to, vars.alarms[a.namespace],
+        ["Alarm " + a.name, to.runbook + (a.resource == "" ? "" : " " + to.parameter + "=" + a.resource)]))
+      ofOtherAlarms: steps.alarms.others.orValue([]).map(name, ["Alarm " + name, ""])
+  - set:                                  # five by name, after their number if there are more
+      ofAlarms: >-
+        (vars.alarmCount > 5 ? [[fill("CloudWatch ALARM {0}", vars.alarmCount), ""]] : [])
+        + take(vars.ofKnownAlarms + vars.ofOtherAlarms, 5)
 outputs:
-  hits: >-
-    steps.databases.hits.orValue([]) + [steps.threats.count.orValue("0")].filter(n, n != "0").map(n, ["GuardDuty HIGH " + n, ""])
-    + vars.trails.filter(t, t.steps.trail.fault.orValue("") != "").map(t,
-    ["CloudTrail " + t.item.split("/")[?1].orValue(t.item) + " " + t.steps.trail.fault.orValue(""), "cloud-audit-restore trail=" + t.item])
-    + steps.recorders.hits.orValue([]) + steps.alarms.hits.orValue([])
+  hits: vars.ofDatabases + vars.ofThreats + vars.noTrail + vars.ofTrails + steps.recorders.hits.orValue([]) + vars.ofAlarms
   unaudited: vars.trails.exists(t, t.steps.trail.lately.orValue(false))
-  unread: sort(vars.states.filter(name, vars.states[name] in ["failed", "timed-out"]))
+  unread: sort(vars.states.filter(name, vars.states[name] in ["failed", "timed-out"] || vars.partly[?name].orValue(false)))

@@ -9,3 +9,5 @@ jobs.title: 1 日以内に失敗した Job
 eks.title: EKS から見たクラスターの状態
 addons.title: アドオンの一覧
 addon.title: アドオン ${name} の状態
+limits.meshErrorPercent: メッシュ内のサービスを検出対象とするエラー率（%）
+each.title: アドオンの状態

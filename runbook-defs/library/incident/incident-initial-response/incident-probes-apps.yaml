@@ -4,6 +4,9 @@ parameters:
   category: { type: string, max: 20, description: One of the 14 categories or all }
   service: { type: string, max: 100, description: The service that is suspected }
   namespace: { type: string, default: "", max: 63, description: Its namespace }
+limits:
+  meshErrorPercent: { type: number, default: 5, min: 0.1, max: 100,
+                      description: The error rate in percent above which a service of the mesh is a finding }
 steps:
   - on-failure: continue
     parallel:
@@ -13,17 +16,10 @@ steps:
         action: kubernetes.list
         with: { kind: Deployment, limit: 5000 }
         keep:
-          stuck: >-
-            [result.items.filter(d, !d.paused && d.updatedReplicas < d.replicas)].filter(l, size(l) > 0).map(l,
-            ["Rollout " + l[0].namespace + "/" + l[0].name + " " + string(l[0].updatedReplicas) + "/" + string(l[0].replicas),
-            "release-rollback namespace=" + l[0].namespace + " workload=Deployment/" + l[0].name])
-          mesh: >-
-            [result.items.filter(d, d.namespace in ["istio-system", "linkerd"] && d.readyReplicas < d.replicas)]
-            .filter(l, size(l) > 0).map(l, ["Mesh NotReady " + l[0].namespace + "/" + l[0].name,
-            "pod-crashloop-recover namespace=" + l[0].namespace + " workload=Deployment/" + l[0].name])
-          known: >-                       # only where the name leaves no doubt
-            flatten([result.items.filter(d, d.name == params.service && params.namespace in ["", d.namespace])].filter(l, size(l) == 1)
-            .map(l, ["namespace=" + l[0].namespace, "workload=Deployment/" + l[0].name, "service=" + l[0].name]))
+          stuck: take(result.items.filter(d, !d.paused && d.updatedReplicas < d.replicas), 1)
+          meshDown: take(result.items.filter(d, d.namespace in ["istio-system", "linkerd"] && d.readyReplicas < d.replicas), 1)
+          homes: >-                       # the namespaces in which a Deployment has the service's name
+            result.items.filter(d, d.name == params.service && params.namespace in ["", d.namespace]).map(d, d.namespace)
         timeout: 1m
       - id: mesh
         title: Which service in the mesh returns the most errors?
@@ -34,24 +30,15 @@ steps:
             topk(1, sum by (destination_service_namespace, destination_service_name)
             (rate(istio_requests_total{reporter="source",response_code=~"5.."}[5m]))
             / sum by (destination_service_namespace, destination_service_name)
-            (rate(istio_requests_total{reporter="source"}[5m])) > 0.05)
+            (rate(istio_requests_total{reporter="source"}[5m])) > ${limits.meshErrorPercent} / 100)
         keep:
-          hits: >-
-            result.samples.filter(s, "destination_service_name" in s.labels && "destination_service_namespace" in s.labels).map(s,
-            ["Mesh 5xx " + string(int(s.value * 100.0)) + "% (" + s.labels["destination_service_name"] + ")",
-            "mesh-traffic-recover namespace=" + s.labels["destination_service_namespace"]
-            + " service=" + s.labels["destination_service_name"]])
+          worst: result.samples.filter(s, "destination_service_name" in s.labels && "destination_service_namespace" in s.labels)
         timeout: 1m
       - id: jobs
         title: Which Jobs have failed within a day?
         when: params.category in ["all", "batch"]
-        action: kubernetes.list
-        with: { kind: Pod, fields: status.phase=Failed, selector: batch.kubernetes.io/job-name, limit: 5000 }
-        keep:
-          hits: >-
-            [result.items.filter(p, p.owner.startsWith("Job/") && p.created > now - duration("24h"))].filter(l, size(l) > 0)
-            .map(l, ["Pod Failed " + string(size(l)) + " (" + l[0].namespace + "/" + l[0].owner + ")",
-            "batch-rerun namespace=" + l[0].namespace + " job=" + l[0].owner.substring(4)])
+        action: kubernetes.symptoms
+        with: { of: jobs }
         timeout: 1m
       - id: eks
         title: What health does EKS report for the cluster?
@@ -59,9 +46,8 @@ steps:
         action: aws.call
         with: { service: eks, operation: DescribeCluster, params: { name: "${target.eks}" } }
         keep:
-          hits: >-
-            [result.cluster].filter(c, c.status != "ACTIVE" || size(c.health.issues) > 0).map(c,
-            [(["EKS", c.version, c.status] + c.health.issues.map(i, i.code)).join(" "), "eks-api-unreachable"])
+          healthy: result.cluster.status == "ACTIVE" && size(result.cluster.health.issues) == 0
+          summary: (["EKS", result.cluster.version, result.cluster.status] + result.cluster.health.issues.map(i, i.code)).join(" ")
           silent: '!result.cluster.logging.clusterLogging.exists(l, l.enabled && "audit" in l.types)'
         timeout: 1m
       - when: params.category in ["all", "versions"] && target.eks != ""
@@ -70,9 +56,10 @@ steps:
             title: Which add-ons are there?
             action: aws.call
             with: { service: eks, operation: ListAddons, params: { clusterName: "${target.eks}" } }
-            keep: { names: "chunks(result.addons, [40])[?0].orValue([])", cut: result.truncated || size(result.addons) > 40 }
+            keep: { names: "take(result.addons, 40)", cut: result.truncated || size(result.addons) > 40 }
             timeout: 1m
           - id: each
+            title: Are the add-ons active?
             foreach: { in: "steps.addons.names.orValue([])", as: name, at-most: 20 }
             steps:
               - id: addon
@@ -82,16 +69,34 @@ steps:
                 keep: { status: result.addon.status }
                 timeout: 1m
   - set:
+      stuck: steps.deployments.stuck.orValue([])
+      homes: steps.deployments.homes.orValue([])
+      allAddonsRead: '!steps.addons.cut.orValue(false) && steps.each.orValue([]).all(a, a.steps.addon.status.hasValue())'
+      failing: >-
+        steps.mesh.worst.orValue([]).map(s, {"namespace": s.labels["destination_service_namespace"],
+        "service": s.labels["destination_service_name"], "percent": string(int(s.value * 100.0))})
+  - set:                                  # each hit is [finding, runbook with its parameters]
+      rollouts: >-
+        vars.stuck.map(d, [fill("Rollout {0}/{1} {2}/{3}", d.namespace, d.name, d.updatedReplicas, d.replicas),
+        fill("release-rollback namespace={0} workload=Deployment/{1}", d.namespace, d.name)])
+      meshPlane: >-
+        steps.deployments.meshDown.orValue([]).map(d, [fill("Mesh NotReady {0}/{1}", d.namespace, d.name),
+        fill("pod-crashloop-recover namespace={0} workload=Deployment/{1}", d.namespace, d.name)])
+      meshErrors: >-
+        vars.failing.map(s, [fill("Mesh 5xx {0}% ({1})", s.percent, s.service),
+        fill("mesh-traffic-recover namespace={0} service={1}", s.namespace, s.service)])
+      cluster: 'steps.eks.healthy.orValue(true) ? [] : [[steps.eks.summary.orValue(""), "eks-api-unreachable"]]'
+      addons: >-
+        steps.each.orValue([]).filter(a, a.steps.addon.status.orValue("ACTIVE") != "ACTIVE")
+        .map(a, [fill("Add-on {0} {1}", a.item, a.steps.addon.status.orValue("")), "eks-addon-recover addon=" + a.item])
+      jobs: steps.jobs.symptoms.orValue([]).map(s, [s.summary, fill("batch-rerun namespace={0} job={1}", s.namespace, s.name)])
+      auditLog: 'params.category == "audit-trail" && steps.eks.silent.orValue(false) ? [["EKS audit log OFF", "k8s-audit-falco-restore"]] : []'
+  - set:
       states: >-
         {"Deployment": state.deployments, "Mesh": state.mesh, "Job": state.jobs, "EKS": state.eks,
-        "Add-on": !steps.addons.cut.orValue(false) && steps.each.orValue([]).all(a, a.steps.addon.status.hasValue())
-        ? state.addons : "failed"}
+        "Add-on": vars.allAddonsRead ? state.addons : "failed"}
 outputs:
-  hits: >-
-    steps.deployments.stuck.orValue([]) + steps.deployments.mesh.orValue([]) + steps.mesh.hits.orValue([])
-    + steps.eks.hits.orValue([]) + steps.each.orValue([]).filter(a, a.steps.addon.status.orValue("ACTIVE") != "ACTIVE")
-    .map(a, ["Add-on " + a.item + " " + a.steps.addon.status.orValue(""), "eks-addon-recover addon=" + a.item])
-    + steps.jobs.hits.orValue([])
-    + [["EKS audit log OFF", "k8s-audit-falco-restore"]].filter(h, params.category == "audit-trail" && steps.eks.silent.orValue(false))
-  known: steps.deployments.known.orValue([])
+  hits: vars.rollouts + vars.meshPlane + vars.meshErrors + vars.cluster + vars.addons + vars.jobs + vars.auditLog
+  known: >-                               # only where the name leaves no doubt
+    size(vars.homes) != 1 ? [] : ["namespace=" + vars.homes[0], "workload=Deployment/" + params.service, "service=" + params.service]
   unread: vars.states.filter(name, vars.states[name] in ["failed", "timed-out"])

@@ -11,3 +11,6 @@ nodes.title: NotReady のノード
 pods.title: クラッシュ中・待機中の Pod
 network.title: DNS とネットワークプラグインの状態
 claims.title: 未バインドの PVC
+limits.widePercent: NotReady のノードが 2 台以上でこの割合（%）を超えると、インシデントを SEV2 以上にする
+apps.title: リリース、メッシュ、ジョブ、アドオンの点検
+account.title: アカウントの点検

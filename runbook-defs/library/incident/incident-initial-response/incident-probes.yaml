@@ -8,10 +8,27 @@ parameters:
   service: { type: string, default: "", max: 100, description: The service that is suspected }
   namespace: { type: string, default: "", max: 63, description: Its namespace }
   workload: { type: string, default: "", max: 320, description: What fails there }
+limits:
+  widePercent: { type: int, default: 20, min: 1, max: 100,
+                 description: "If more than this percentage of the nodes are NotReady, and at least two, the incident is SEV2 or higher" }
 steps:
+  - set:
+      diagnosedBy: >-                     # a symptom and the runbook for it; {0} is the object's namespace and {1} its name
+        {"node-not-ready": "node-replace patience=5s node={1}",
+        "crash-loop": "pod-crashloop-recover namespace={0} workload=Pod/{1}",
+        "out-of-memory": "pod-oom-eviction-recover namespace={0} workload=Pod/{1}",
+        "image-pull": "image-pull-recover namespace={0} workload=Pod/{1}",
+        "unscheduled": "pod-pending-resolve namespace={0}",
+        "dns-down": "cluster-dns-recover",
+        "cni-down": "vpc-cni-ip-exhaustion",
+        "kube-proxy-down": "eks-addon-recover addon=kube-proxy",
+        "claim-unbound": "pvc-bind-and-mount-recover namespace={0} claim={1}"}
   - parallel:
-      - { id: apps, run: incident-probes-apps, with: { category: "${params.category}", service: "${params.service}", namespace: "${params.namespace}" } }
-      - { id: account, run: incident-probes-account, with: { category: "${params.category}" } }
+      - id: apps
+        title: Probe releases, the mesh, jobs and add-ons
+        run: incident-probes-apps
+        with: { category: "${params.category}", service: "${params.service}", namespace: "${params.namespace}" }
+      - { id: account, title: Probe the account, run: incident-probes-account, with: { category: "${params.category}" } }
       - id: api
         title: Is the API server ready?
         when: params.category in ["all", "cluster"]
@@ -22,62 +39,38 @@ steps:
       - id: nodes
         title: Which nodes are NotReady?
         when: params.category in ["all", "cluster", "node"]
-        action: kubernetes.list
-        with: { kind: Node, limit: 5000 }
-        keep:
-          wide: '[size(result.items.filter(n, !n.ready))].exists(down, down > 1 && down * 5 > size(result.items))'
-          hits: >-
-            [result.items.filter(n, !n.ready)].filter(l, size(l) > 0).map(l,
-            ["Node NotReady " + string(size(l)) + "/" + string(size(result.items)) + " (" + l[0].name + ")",
-            "node-replace patience=5s node=" + l[0].name])
+        action: kubernetes.symptoms
+        with: { of: nodes }
         timeout: 1m
         on-failure: continue
       - id: pods
         title: Which pods crash or wait?
         when: params.category in ["all", "pod", "ci-cd"]
-        action: kubernetes.list
-        with: { kind: Pod, namespace: "${params.namespace}", fields: status.phase!=Succeeded, limit: 5000 }
-        keep:
-          hits: >-
-            [result.items.filter(p, p.waiting == "CrashLoopBackOff")].filter(l, size(l) > 0).map(l,
-            ["Pod CrashLoopBackOff " + string(size(l)) + " (" + l[0].namespace + "/" + l[0].name + ")",
-            (l[0].lastTermination == "OOMKilled" ? "pod-oom-eviction-recover" : "pod-crashloop-recover")
-            + " namespace=" + l[0].namespace + " workload=Pod/" + l[0].name])
-            + [result.items.filter(p, p.waiting in ["ImagePullBackOff", "ErrImagePull"])].filter(l, size(l) > 0).map(l,
-            ["Pod ImagePullBackOff " + string(size(l)) + " (" + l[0].namespace + "/" + l[0].name + ")",
-            "image-pull-recover namespace=" + l[0].namespace + " workload=Pod/" + l[0].name])
-            + [result.items.filter(p, p.phase == "Pending" && p.nodeName == "")].filter(l, size(l) > 0).map(l,
-            ["Pod Pending " + string(size(l)), "pod-pending-resolve namespace=" + l[0].namespace])
+        action: kubernetes.symptoms
+        with: { of: pods, namespace: "${params.namespace}" }
         timeout: 1m
         on-failure: continue
       - id: network
         title: Do DNS and the network plugin run?
         when: params.category in ["all", "network"]
-        action: kubernetes.list
-        with: { kind: Pod, namespace: kube-system, selector: "k8s-app in (kube-dns,aws-node,kube-proxy)", limit: 5000 }
-        keep:
-          hits: >-
-            [result.items.filter(p, !p.ready)].filter(l, size(l) > 0).map(l, ["DNS/CNI NotReady " + string(size(l)),
-            l.exists(p, p.name.startsWith("coredns")) ? "cluster-dns-recover"
-            : l.exists(p, p.name.startsWith("aws-node")) ? "vpc-cni-ip-exhaustion" : "eks-addon-recover addon=kube-proxy"])
+        action: kubernetes.symptoms
+        with: { of: network }
         timeout: 1m
         on-failure: continue
       - id: claims
         title: Which volume claims are not bound?
         when: params.category in ["all", "storage"]
-        action: kubernetes.list
-        with: { kind: PersistentVolumeClaim, namespace: "${params.namespace}", limit: 5000 }
-        keep:
-          hits: >-
-            [result.items.filter(c, !c.ready)].filter(l, size(l) > 0).map(l, ["PVC Pending " + string(size(l)),
-            "pvc-bind-and-mount-recover namespace=" + l[0].namespace + " claim=" + l[0].name])
+        action: kubernetes.symptoms
+        with: { of: claims, namespace: "${params.namespace}" }
         timeout: 1m
         on-failure: continue
+  - set:                                  # where the service runs, if one Deployment has its name
+      knownNamespace: steps.apps.known[?0].orValue("").replace("namespace=", "")
+      knownWorkload: steps.apps.known[?1].orValue("").replace("workload=", "")
+      serviceObject: 'params.service.matches("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$") ? "Service/" + params.service : ""'
   - set:
-      home: listed(params.namespace, steps.apps.known[?0].orValue("").replace("namespace=", ""))
-      subject: >-
-        params.namespace == "" ? steps.apps.known[?1].orValue("").replace("workload=", "")
-        : params.workload != "" ? params.workload : params.service.matches("^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$") ? "Service/" + params.service : ""
+      home: listed(params.namespace, vars.knownNamespace)
+      subject: 'params.namespace == "" ? vars.knownWorkload : listed(params.workload, vars.serviceObject)'
   - id: why
     title: Why do the workloads of ${vars.home} fail?
     when: vars.home != "" && params.category in ["all", "pod", "network", "ci-cd"]
@@ -88,23 +81,30 @@ steps:
       finding: '{"en": " " + result.finding.en, "ja": result.finding.ja}'
     timeout: 1m
     on-failure: continue
-  - set:                                  # other namespaces are not suspected, and a diagnosis replaces the guesses
-      guesses: >-
-        (steps.pods.hits.orValue([]) + steps.claims.hits.orValue([]) + steps.apps.hits).filter(h, vars.home == ""
-        || !h[1].contains(" namespace=") || h[0].startsWith("Mesh") || state.why != "done" && (h[1] + " ").contains(" namespace=" + vars.home + " "))
-      diagnosed: >-
-        [steps.why.causes.orValue([])].filter(l, size(l) > 0).map(l, [l.join(", "),
-        "workload-diagnose namespace=" + vars.home + (vars.subject == "" ? "" : " workload=" + vars.subject)])
+  - set:                                  # each hit is [finding, runbook with its parameters]
       apiFails: '!steps.api.ok.orValue(state.api == "skipped")'
+      ofCluster: >-
+        (steps.nodes.symptoms.orValue([]) + steps.network.symptoms.orValue([]))
+        .map(s, [s.summary, fill(vars.diagnosedBy[s.kind], s.namespace, s.name)])
+      ofWorkloads: >-
+        (steps.pods.symptoms.orValue([]) + steps.claims.symptoms.orValue([]))
+        .map(s, [s.summary, fill(vars.diagnosedBy[s.kind], s.namespace, s.name)]) + steps.apps.hits
+      diagnosed: >-
+        size(steps.why.causes.orValue([])) == 0 ? [] : [[steps.why.causes.orValue([]).join(", "),
+        "workload-diagnose namespace=" + vars.home + (vars.subject == "" ? "" : " workload=" + vars.subject)]]
       states: '{"API": state.api, "Node": state.nodes, "Pod": state.pods, "DNS/CNI": state.network, "PVC": state.claims, "Workload": state.why}'
   - set:
-      hits: >-
-        [[steps.api.ok.hasValue() ? "API NotReady" : "", "eks-api-unreachable"]].filter(h, vars.apiFails)
-        + steps.nodes.hits.orValue([]) + steps.network.hits.orValue([]) + vars.diagnosed + vars.guesses + steps.account.hits
+      ofApi: 'vars.apiFails ? [[steps.api.ok.hasValue() ? "API NotReady" : "", "eks-api-unreachable"]] : []'
+      guesses: >-                         # other namespaces are not suspected, and a diagnosis replaces the guesses about its own
+        vars.ofWorkloads.filter(h, vars.home == "" || !h[1].contains(" namespace=") || h[0].startsWith("Mesh")
+        || state.why != "done" && (h[1] + " ").contains(" namespace=" + vars.home + " "))
+      manyNodesDown: >-
+        steps.nodes.symptoms.orValue([]).exists(s, s.count > 1 && s.count * 100 > steps.nodes.total.orValue(0) * limits.widePercent)
+  - set: { hits: vars.ofApi + vars.ofCluster + vars.diagnosed + vars.guesses + steps.account.hits }
 outputs:
   findings: vars.hits.map(h, h[0]).filter(f, f != "")
   candidates: vars.hits.map(h, h[1]).filter(c, c != "")
   cause: 'steps.why.finding.orValue({"en": "", "ja": ""})'
   known: 'size(steps.apps.known) == 0 && vars.home != "" ? ["namespace=" + vars.home] : steps.apps.known'
   unread: sort(vars.states.filter(name, !(vars.states[name] in ["done", "skipped"])) + steps.apps.unread + steps.account.unread)
-  wide: vars.apiFails || steps.nodes.wide.orValue(false) || steps.account.unaudited
+  wide: vars.apiFails || vars.manyNodesDown || steps.account.unaudited
