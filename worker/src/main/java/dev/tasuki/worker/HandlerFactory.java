@@ -40,7 +40,6 @@ import dev.tasuki.activities.trust.Credentials;
 import dev.tasuki.activities.trust.ReachableTargets;
 import dev.tasuki.activities.trust.Trust;
 import dev.tasuki.activities.webhook.ChatWebhooks;
-import dev.tasuki.activities.webhook.NoIncidentCard;
 import dev.tasuki.activities.webhook.RunNotices;
 import dev.tasuki.activities.webhook.WebhookAnnouncer;
 import dev.tasuki.configuration.HistorySettings;
@@ -54,9 +53,11 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.journal.store.JournalledSwitches;
 import dev.tasuki.journal.store.Journals;
 import dev.tasuki.journal.store.PayloadStores;
+import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.activity.TargetRequest;
+import dev.tasuki.protocol.incident.IncidentCard;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.UsedIds;
 import dev.tasuki.protocol.policy.CurrentApprovers;
@@ -264,10 +265,11 @@ final class HandlerFactory {
       RunNotices notices =
           new RunNotices(
               configuration.language(), configuration.zone(), RunPageLinks.of(configuration)::page);
-      engine.add(new WebhookAnnouncer(webhooks, notices, announcer));
-      if (slack.isEmpty()) {
-        engine.add(new NoIncidentCard());
-      }
+      engine.add(
+          EngineActivity.of(
+              ActivityNames.ANNOUNCE,
+              Announcement.class,
+              new WebhookAnnouncer(webhooks, notices, announcer)::run));
     } else {
       announcer.ifPresent(engine::add);
     }
@@ -293,8 +295,12 @@ final class HandlerFactory {
             .with(IncidentHandlers.on(incidents, configuration))
             .with(more.handlers());
     Addressees people = installation.people();
-    slackApi.ifPresent(
-        api -> engine.add(counts.counted(new IncidentChannel(api, people, configuration))));
+    engine.add(
+        slackApi
+            .map(api -> counts.counted(new IncidentChannel(api, people, configuration)))
+            .orElse(
+                EngineActivity.of(
+                    ActivityNames.INCIDENT_CARD, IncidentCard.class, IncidentCard::notShown)));
     engine.add(
         new DeliverNotice(
             configuration,

@@ -78,28 +78,18 @@ final class WorkerCounts implements RunWatcher {
 
   /** The same activity, whose attempts are counted. */
   <I extends Record, O extends Record> EngineActivity<I, O> counted(EngineActivity<I, O> telling) {
-    return new EngineActivity<>() {
-      @Override
-      public String name() {
-        return telling.name();
-      }
-
-      @Override
-      public Class<I> input() {
-        return telling.input();
-      }
-
-      @Override
-      public O run(I input) {
-        String outcome = FAILED;
-        try {
-          O answer = telling.run(input);
-          outcome = SENT;
-          return answer;
-        } finally {
-          updates(outcome).increment();
-        }
-      }
-    };
+    return EngineActivity.of(
+        telling.name(),
+        telling.input(),
+        input -> {
+          String outcome = FAILED;
+          try {
+            O answer = telling.run(input);
+            outcome = SENT;
+            return answer;
+          } finally {
+            updates(outcome).increment();
+          }
+        });
   }
 }

@@ -1,5 +1,7 @@
 package dev.tasuki.activities.dispatch;
 
+import java.util.function.Function;
+
 /**
  * An activity that is no action of the catalogue: one of those named in {@link
  * dev.tasuki.protocol.activity.ActivityNames}.
@@ -10,4 +12,25 @@ public interface EngineActivity<I extends Record, O extends Record> {
   Class<I> input();
 
   O run(I input);
+
+  /** The activity of this name that a function carries out. */
+  static <I extends Record, O extends Record> EngineActivity<I, O> of(
+      String name, Class<I> input, Function<I, O> work) {
+    return new EngineActivity<>() {
+      @Override
+      public String name() {
+        return name;
+      }
+
+      @Override
+      public Class<I> input() {
+        return input;
+      }
+
+      @Override
+      public O run(I given) {
+        return work.apply(given);
+      }
+    };
+  }
 }

@@ -5,7 +5,6 @@ import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.LocalTimes;
-import dev.tasuki.runs.view.Reminders;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.DrillMark;
@@ -45,12 +44,7 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
               announcement, ReminderMessage.key(question), "approval", approval(view, question)));
     }
     for (Wait wait : Wait.of(view, Optional.empty())) {
-      int reminder =
-          announcement
-              .at()
-              .flatMap(at -> wait.since().map(since -> Reminders.due(since, at)))
-              .orElse(0);
-      String key = wait.key() + ":" + reminder;
+      String key = wait.key() + ":" + wait.reminder(announcement.at());
       switch (wait) {
         case Wait.Order(var held) ->
             due.add(notice(announcement, key, "held", List.of(said(held.whyText()))));
@@ -81,7 +75,7 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
     List<Text> chief = ApprovalRequestMessage.chiefEffects(question);
     List<Text> shown = effects.size() <= MOST_EFFECTS ? effects : chief;
     List<String> lines = new ArrayList<>(List.of(question.ask(), said(view.wrongText())));
-    shown.forEach(effect -> lines.add("• " + said(effect)));
+    shown.forEach(effect -> lines.add("• " + LocalTimes.in(effect, language, zone)));
     if (shown.size() < effects.size()) {
       lines.add(text("more", effects.size() - shown.size()));
     }
@@ -108,8 +102,9 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
         Optional.of(new WebhookNotice.Link(text("open"), pages.apply(view))));
   }
 
+  /** A runbook's own message may quote times too. */
   private String said(Text text) {
-    return LocalTimes.in(text, language, zone);
+    return LocalTimes.in(text.in(language), zone);
   }
 
   private String text(String key, Object... arguments) {

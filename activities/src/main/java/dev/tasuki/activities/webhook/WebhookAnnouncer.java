@@ -4,7 +4,6 @@ import com.google.common.util.concurrent.Futures;
 import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.journal.JournalEntry;
@@ -30,8 +29,7 @@ import org.slf4j.LoggerFactory;
 public record WebhookAnnouncer(
     ChatWebhooks webhooks,
     RunNotices notices,
-    Optional<EngineActivity<Announcement, Announced>> slack)
-    implements EngineActivity<Announcement, Announced> {
+    Optional<EngineActivity<Announcement, Announced>> slack) {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookAnnouncer.class);
   private static final String KEY = "webhook:";
   private static final Duration SOON = Duration.ofSeconds(30);
@@ -40,17 +38,6 @@ public record WebhookAnnouncer(
   /** An ended run stops trying after this; an open one never does. */
   private static final Duration GIVEN_UP = Duration.ofHours(1);
 
-  @Override
-  public String name() {
-    return ActivityNames.ANNOUNCE;
-  }
-
-  @Override
-  public Class<Announcement> input() {
-    return Announcement.class;
-  }
-
-  @Override
   public Announced run(Announcement announcement) {
     List<Future<Announced>> posts = new ArrayList<>();
     List<Announced> answers = new ArrayList<>();
@@ -85,13 +72,13 @@ public record WebhookAnnouncer(
     Optional<Announced.Later> later = Optional.empty();
     for (WebhookNotice notice : notices.of(announcement, before.isPresent())) {
       String mark = JournalEntry.shortDigest(notice.key());
-      if (!had.contains(mark) && later.isEmpty()) {
+      if (had.contains(mark)) {
+        has.add(mark);
+      } else if (later.isEmpty()) {
         later = failure(chat, notice).map(after -> new Announced.Later(after, true));
         if (later.isEmpty()) {
           has.add(mark);
         }
-      } else if (had.contains(mark)) {
-        has.add(mark);
       }
     }
     SortedMap<String, String> messages = new TreeMap<>();

@@ -15,4 +15,9 @@ public record IncidentCard(IncidentView view, SortedMap<String, String> messages
   public IncidentCard {
     messages = Collections.unmodifiableSortedMap(new TreeMap<>(messages));
   }
+
+  /** The answer where there is no Slack, and so no card: a webhook cannot edit a message. */
+  public IncidentPosted notShown() {
+    return new IncidentPosted(view.channel(), messages);
+  }
 }

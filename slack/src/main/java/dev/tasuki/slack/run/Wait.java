@@ -1,5 +1,6 @@
 package dev.tasuki.slack.run;
 
+import dev.tasuki.runs.view.Reminders;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.Stopped;
@@ -20,6 +21,11 @@ public sealed interface Wait {
   String step();
 
   Optional<Instant> since();
+
+  /** The number of the reminder that is due at the run's own time; 0 for none. */
+  default int reminder(Optional<Instant> at) {
+    return at.flatMap(now -> since().map(since -> Reminders.due(since, now))).orElse(0);
+  }
 
   record Order(RunView.Held held) implements Wait {
     @Override

@@ -33,14 +33,9 @@ public final class Waits {
   }
 
   private Due due(Announcement announcement, Wait wait) {
-    int reminder =
-        announcement
-            .at()
-            .flatMap(at -> wait.since().map(since -> Reminders.due(since, at)))
-            .orElse(0);
     int last = WaitKey.last(wait.key(), announcement.messages()).map(WaitKey::reminder).orElse(-1);
     // The clock of a run never goes back, but its messages may be older than this build.
-    int number = Math.max(reminder, last);
+    int number = Math.max(wait.reminder(announcement.at()), last);
     String paged = number >= Reminders.ESCALATES ? page(announcement, wait) : "";
     return new Due(
         new WaitKey(wait.key(), number), wait, texts.of(announcement.view(), wait, number, paged));
