@@ -3,11 +3,13 @@ package dev.tasuki.activities.knowledge;
 import com.google.common.base.Suppliers;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.incident.ReportCleanupItems;
 import dev.tasuki.catalogue.knowledge.MatchRunbooks.Candidate;
 import dev.tasuki.catalogue.knowledge.MatchRunbooks.Input;
 import dev.tasuki.catalogue.knowledge.MatchRunbooks.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.search.RunbookSearch;
@@ -21,7 +23,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** Ranks the runbooks of this worker's tasuki.yml, except the one that asks. */
+/**
+ * Ranks the runbooks of this worker's tasuki.yml, except the one that asks and those that close an
+ * incident.
+ */
 public final class MatchRunbooksHandler implements ReadingHandler<Input, Output> {
   private static final Duration READ_AGAIN = Duration.ofMinutes(1);
   private static final int LONGEST = 250;
@@ -52,11 +57,18 @@ public final class MatchRunbooksHandler implements ReadingHandler<Input, Output>
   public Output read(Input input, Attempt attempt) {
     List<Candidate> candidates =
         search.get().rank(input.alerts(), input.category(), input.text()).stream()
+            .filter(ranked -> !closesIncidents(ranked.runbook()))
             .map(this::candidate)
             .filter(candidate -> !candidate.id().equals(attempt.call().run().runbook()))
             .limit(input.most())
             .toList();
     return new Output(candidates, candidates.stream().map(Candidate::id).toList());
+  }
+
+  /** Its words fit any incident, and it fixes none. It is known by its search for cleanup items. */
+  private static boolean closesIncidents(CheckedRunbook runbook) {
+    return runbook.calls().stream()
+        .anyMatch(call -> call.action().equals(ReportCleanupItems.CONTRACT.name()));
   }
 
   private Candidate candidate(RunbookSearch.Ranked ranked) {

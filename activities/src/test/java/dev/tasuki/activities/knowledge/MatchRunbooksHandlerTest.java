@@ -98,6 +98,16 @@ class MatchRunbooksHandlerTest {
   }
 
   @Test
+  void theRunbookThatClosesAnIncidentIsNoCandidateForFixingOne() {
+    assertThat(
+            HandlersOfYaml.of(yaml.replace("[node-replace]", "[incident]"))
+                .act(MatchRunbooks.CONTRACT, Map.of("category", "incident"))
+                .ids())
+        .contains("aws-resource-diagnose")
+        .doesNotContain("incident-close-and-review");
+  }
+
+  @Test
   void aWorkerWithoutTheFolderSaysSo(@TempDir Path empty) {
     HandlersOfYaml.of("runbooks: ['%s/none']".formatted(empty))
         .fails(RunbookError.TARGET_UNCONFIGURED, MatchRunbooks.CONTRACT, Map.of());
