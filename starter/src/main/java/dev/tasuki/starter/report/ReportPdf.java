@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.apache.fontbox.ttf.CmapLookup;
 import org.apache.fontbox.ttf.TTFParser;
 import org.apache.fontbox.ttf.TrueTypeFont;
@@ -41,11 +42,13 @@ public final class ReportPdf {
   private static final float BODY = 9;
   private static final float FOOT = 7.5f;
   private static final float LEADING = 1.55f;
-  private static final float LABELS = 118;
+  private static final float LABELS = 132;
   private static final float PADDING = 5;
 
   /** The first of these with which a table ends on its page, or else the last. */
   private static final List<Float> TABLE_SIZES = List.of(BODY, 8.25f, 7.5f, 6.75f, 6f);
+
+  private static final Pattern NAME_PARTS = Pattern.compile("\\w[-.]\\w");
 
   private final PDDocument document;
   private final PDType0Font font;
@@ -62,8 +65,11 @@ public final class ReportPdf {
   /** The two cells of a row of a table. */
   private record Cells(float top, float height) implements Shape {}
 
+  /** A line in a cell. One that continues another is indented. */
+  private record Line(String text, float indent) {}
+
   /** The lines in those cells. */
-  private record Row(List<String> label, List<String> lines, float size) {
+  private record Row(List<Line> label, List<Line> lines, float size) {
     float height() {
       return Math.max(label.size(), lines.size()) * size * LEADING + PADDING;
     }
@@ -148,19 +154,34 @@ public final class ReportPdf {
   private List<Row> rows(List<IncidentText.Section> sections, float size) throws IOException {
     List<Row> rows = new ArrayList<>();
     for (IncidentText.Section section : sections) {
-      List<String> lines = new ArrayList<>();
-      for (String line : section.lines()) {
-        lines.addAll(wrapped(line, size, RIGHT - MARGIN - LABELS - 2 * PADDING));
-      }
-      rows.add(new Row(wrapped(section.heading(), size, LABELS - 2 * PADDING), lines, size));
+      rows.add(
+          new Row(
+              lines(List.of(section.heading()), size, LABELS),
+              lines(section.lines(), size, RIGHT - MARGIN - LABELS),
+              size));
     }
     return rows;
   }
 
-  private void cell(List<String> lines, float size, float x) {
+  /** Only a list needs the indent, to show where each of its items begins. */
+  private List<Line> lines(List<String> items, float size, float cell) throws IOException {
+    float indent = items.size() > 1 ? INDENT : 0;
+    List<Line> lines = new ArrayList<>();
+    for (String item : items) {
+      List<String> parts = wrapped(item, size, cell - 2 * PADDING - indent);
+      for (int i = 0; i < parts.size(); i++) {
+        lines.add(new Line(parts.get(i), i == 0 ? 0 : indent));
+      }
+    }
+    return lines;
+  }
+
+  private void cell(List<Line> lines, float size, float x) {
     for (int i = 0; i < lines.size(); i++) {
       float y = height - PADDING / 2 - size * ((i + 1) * LEADING - 0.4f);
-      pages.getLast().add(new Placed(lines.get(i), size, x, y, false));
+      pages
+          .getLast()
+          .add(new Placed(lines.get(i).text(), size, x + lines.get(i).indent(), y, false));
     }
   }
 
@@ -190,6 +211,9 @@ public final class ReportPdf {
       width += width(text.substring(at, next), size);
       if (width > room && text.charAt(at) != ' ' && at > begin) {
         int allowed = breaks.preceding(at + 1);
+        while (allowed > begin && withinName(text, allowed)) {
+          allowed = breaks.preceding(allowed);
+        }
         int end = allowed > begin ? allowed : at;
         lines.add(text.substring(begin, end).stripTrailing());
         begin = end;
@@ -200,6 +224,13 @@ public final class ReportPdf {
     }
     lines.add(text.substring(begin));
     return lines;
+  }
+
+  /** Dates, host names and ids stay in one piece. */
+  private static boolean withinName(String text, int at) {
+    return at >= 2
+        && at < text.length()
+        && NAME_PARTS.matcher(text).region(at - 2, at + 1).matches();
   }
 
   private float width(String text, float size) throws IOException {

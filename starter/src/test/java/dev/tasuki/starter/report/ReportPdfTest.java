@@ -69,6 +69,19 @@ class ReportPdfTest {
   }
 
   @Test
+  void noLineEndsWithinADateOrAHostName() throws IOException {
+    List<String> names = List.of("2027-01-09", "ip-10-0-1-12.ap-northeast-1.compute.internal");
+    List<String> items =
+        IntStream.range(0, 50).mapToObj(i -> "a ".repeat(i) + String.join(" ", names)).toList();
+    IncidentText text = new IncidentText("Report", List.of(new IncidentText.Section("Log", items)));
+    try (PDDocument read = Loader.loadPDF(ReportPdf.of(text, "a", Locale.ENGLISH))) {
+      assertThat(List.of(new PDFTextStripper().getText(read).split("[\\s・]+", -1)))
+          .filteredOn(names::contains)
+          .hasSize(2 * items.size());
+    }
+  }
+
+  @Test
   void theSameTextGivesTheSameSmallFile() {
     assertThat(ReportPdf.of(TEXT, "a", Locale.JAPANESE))
         .isEqualTo(ReportPdf.of(TEXT, "a", Locale.JAPANESE))
