@@ -67,7 +67,7 @@ public record GetIncidentHandler(
             view.obstacles().stream()
                 .filter(
                     it -> it.cause() != IncidentView.Cause.RUN || !asking.startsWith(it.id() + ":"))
-                .map(it -> ShortText.of(IncidentWords.obstacle(it).in(language), 400))
+                .map(it -> ShortText.of(IncidentWords.obstacle(it, view.runs()).in(language), 400))
                 .toList(),
             19),
         view.missingFields(),

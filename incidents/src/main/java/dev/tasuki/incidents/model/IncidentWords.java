@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -121,12 +122,22 @@ public final class IncidentWords {
         + what;
   }
 
-  public static Text obstacle(IncidentView.Obstacle obstacle) {
+  /** Names these runs by title and target, and any other run by its id. */
+  public static Text obstacle(IncidentView.Obstacle obstacle, List<IncidentRun> runs) {
+    Optional<IncidentRun> run =
+        runs.stream().filter(it -> it.id().equals(obstacle.run())).findAny();
     Text what =
         switch (obstacle.cause()) {
-          case RUN -> Text.of("obstacle.run", obstacle.id());
-          case DEBT -> Text.of("obstacle.debt", obstacle.id(), obstacle.run());
-          case LEFTOVER -> Text.of("obstacle.leftover", obstacle.id());
+          case RUN ->
+              run.map(it -> Text.of("obstacle.run.titled", it.title(), it.target(), it.id()))
+                  .orElse(Text.of("obstacle.run", obstacle.id()));
+          case DEBT ->
+              run.map(
+                      it ->
+                          Text.of(
+                              "obstacle.rollback.titled", obstacle.id(), it.title(), it.target()))
+                  .orElse(Text.of("obstacle.rollback", obstacle.id(), obstacle.run()));
+          case LEFTOVER -> Text.of("obstacle.cleanup-item", obstacle.id());
           case DUTY -> Text.of("obstacle.duty", obstacle.id());
         };
     return obstacle.text().isEmpty() ? what : Text.join(": ", what, obstacle.text());

@@ -79,7 +79,9 @@ public final class ReportText {
             "report.evidence.all",
             report.evidence().stream()
                 .map(
-                    it -> words.text("report.evidence.line", it.title(), it.reference(), it.by()))),
+                    it ->
+                        words.text(
+                            "report.evidence.line", it.title(), it.reference(), keeper(it.by())))),
         words.section("duties", report.reports().duties().stream().map(words::duty)),
         field("log", course()));
   }
@@ -94,6 +96,15 @@ public final class ReportText {
 
   private String entry(IncidentEntry entry) {
     return words.entry(entry, report.recovery());
+  }
+
+  /** A run by its title, or a user. */
+  private String keeper(String by) {
+    return report.recovery().stream()
+        .filter(run -> run.id().equals(by))
+        .map(words::title)
+        .findAny()
+        .orElse(by);
   }
 
   /** What the first page has no room for. */
@@ -166,7 +177,8 @@ public final class ReportText {
 
   private Stream<String> left() {
     return Wording.all(
-        report.left().stream().map(it -> IncidentWords.obstacle(it).in(words.language())),
+        report.left().stream()
+            .map(it -> IncidentWords.obstacle(it, report.recovery()).in(words.language())),
         words.missing(report.missing()),
         report.prevention().stream().filter(it -> it.done().isEmpty()).map(words::todo));
   }

@@ -144,7 +144,7 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
                         !view.phase().active()
                             || it.cause() == IncidentView.Cause.DEBT
                             || it.cause() == IncidentView.Cause.LEFTOVER)
-                .map(it -> IncidentWords.obstacle(it).in(words.language())),
+                .map(it -> IncidentWords.obstacle(it, view.runs()).in(words.language())),
             words.missing(view.missingFields()),
             view.signature().stream()
                 .map(it -> words.text("signed", it.by(), it.at(), it.revision()))));

@@ -74,7 +74,8 @@ public final class Wording {
       case Text text -> localTimes ? LocalTimes.in(text, language, zone) : text.in(language);
       case Instant at -> time(at, MOMENT);
       case Duration span -> span(span);
-      case List<?> list -> list.stream().map(this::inWords).collect(Collectors.joining(", "));
+      case List<?> list ->
+          list.stream().map(this::inWords).collect(Collectors.joining(texts.text("comma")));
       default -> argument.toString();
     };
   }
@@ -136,11 +137,12 @@ public final class Wording {
   /** With its time before it, and its number behind it. */
   public String entry(IncidentEntry entry, List<IncidentRun> runs) {
     String what = IncidentWords.entry(entry, runs, language);
-    return text(
-        "entry",
-        time(entry.at(), IN_LOG),
-        localTimes ? LocalTimes.in(what, zone) : what,
-        entry.number());
+    return text("entry", time(entry.at(), IN_LOG), local(what), entry.number());
+  }
+
+  /** A runbook's own message may quote times too. */
+  private String local(String text) {
+    return localTimes ? LocalTimes.in(text, zone) : text;
   }
 
   /** A run by its title and target. */
@@ -159,7 +161,7 @@ public final class Wording {
     String mode = reads ? text("run.mode." + run.mode()) : "";
     return text(
         "with-id",
-        with(text("run", title(run), mode, state(run)), inWords(run.result())),
+        with(text("run", title(run), mode, state(run)), local(inWords(run.result()))),
         run.id());
   }
 

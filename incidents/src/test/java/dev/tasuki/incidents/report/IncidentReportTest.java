@@ -4,13 +4,16 @@ import static dev.tasuki.incidents.model.SimulatedNight.TOKYO;
 import static dev.tasuki.incidents.model.SimulatedNight.minute;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.incidents.model.IncidentEntry.Kind;
+import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.model.SimulatedNight;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.incidents.text.IncidentText;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -160,6 +163,29 @@ class IncidentReportTest {
             Optional.of(new IncidentView.Said("ben", minute(900), ""))));
     assertThat(IncidentReport.of(night.view())).isEqualTo(signed);
     assertThat(Json.read(Json.write(signed), IncidentReport.class)).isEqualTo(signed);
+  }
+
+  @Test
+  void aTimeInTheMessageOfARunbookIsInTheZoneOfTheReport() {
+    SimulatedNight night = new SimulatedNight();
+    ObjectNode run =
+        Json.mapper()
+            .valueToTree(
+                SimulatedNight.run(
+                    "node-replace:prod-a:bbbbbbbbbb",
+                    "execute",
+                    "done",
+                    6,
+                    UndoState.NONE,
+                    "approve",
+                    "aiko"));
+    Text result = Text.of("now.ended", "done", Text.literal("NotReady since 2026-11-21T17:05:00Z"));
+    run.put("now", result.english()).putPOJO("nowText", result);
+    night.runs.add(Json.read(Json.write(run), IncidentRun.class));
+    assertThat(lines(text(night, Locale.ENGLISH), "Runs"))
+        .singleElement()
+        .asString()
+        .contains("NotReady since 2026-11-22 02:05:00 JST");
   }
 
   @Test

@@ -112,9 +112,10 @@ record IncidentCardBlocks(
       needs.add(texts.text("card.paging", line(String.join(", ", paged))));
     }
     for (IncidentView.Obstacle it : view.obstacles()) {
-      if (it.cause() == IncidentView.Cause.DEBT
-          || (it.cause() == IncidentView.Cause.LEFTOVER && !view.phase().active())) {
-        needs.add(texts.text("card." + it.cause().word(), line(it.id()), line(it.text())));
+      if (it.cause() == IncidentView.Cause.DEBT) {
+        needs.add(texts.text("card.failed-rollback", line(it.id()), line(it.text())));
+      } else if (it.cause() == IncidentView.Cause.LEFTOVER && !view.phase().active()) {
+        needs.add(texts.text("card.cleanup-item", line(it.id()), line(it.text())));
       }
     }
     view.duties().stream()

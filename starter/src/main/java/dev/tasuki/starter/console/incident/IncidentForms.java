@@ -102,7 +102,7 @@ record IncidentForms(
         ActionForm settle = form("settle").carrying("about", obstacle.id()).asking(proof());
         String what =
             obstacle.text().isEmpty()
-                ? visit.words().said(IncidentWords.obstacle(obstacle))
+                ? visit.words().said(IncidentWords.obstacle(obstacle, incident.runs()))
                 : obstacle.text();
         items.add(item(obstacle.cause().word(), what, false, List.of(settle)));
       }

@@ -199,7 +199,8 @@ final class IncidentOrders {
   private void requireNothingOpen(Person person) {
     List<IncidentView.Obstacle> obstacles = obstacles(person.name());
     if (!obstacles.isEmpty()) {
-      List<Text> open = obstacles.stream().map(IncidentWords::obstacle).toList();
+      List<Text> open =
+          obstacles.stream().map(it -> IncidentWords.obstacle(it, memory.runs)).toList();
       List<Text> lines = new ArrayList<>(ShortList.ofTexts(open, LINKS));
       lines.addFirst(Text.of("something-is-still-open-end-or-settle-it-first"));
       throw new RunbookException(RunbookError.CLOSING_REFUSED, Text.join("\n- ", lines));

@@ -127,10 +127,10 @@ final class ClosingAndReportTest {
     resolve();
     night.hear(run(RunState.HELD, List.of(), List.of()));
     assertThatThrownBy(() -> night.say(TARO, new Close("")))
-        .hasMessageContaining("The run " + DRAIN + " has not ended");
+        .hasMessageContaining("\"Replace a node\" on prod-a has not ended [" + DRAIN + "]");
     night.hear(ended(change("kubernetes.cordon", UndoState.DEBT)));
     assertThatThrownBy(() -> night.say(TARO, new Close("")))
-        .hasMessageContaining("Failed rollback D1")
+        .hasMessageContaining("Failed rollback D1 of \"Replace a node\" on prod-a")
         .hasMessageNotContaining("has not ended");
     assertThatThrownBy(() -> night.say(TARO, new Settle("D1", "")))
         .hasMessageContaining("evidence is required");
