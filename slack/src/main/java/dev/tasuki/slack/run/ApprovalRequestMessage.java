@@ -239,7 +239,7 @@ public final class ApprovalRequestMessage {
                     .orElse("")));
     fields.add(field("policy", policy(view, question)));
     fields.add(field("expires", SlackText.date(question.expires())));
-    fields.add(field("requested-by", SlackText.line(view.requester().name(), LONGEST)));
+    fields.add(field("requested-by", RunMessage.requester(view, messages)));
     if (!question.confirm().isEmpty()) {
       fields.add(
           field(

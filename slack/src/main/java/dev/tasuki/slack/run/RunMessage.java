@@ -258,11 +258,20 @@ public final class RunMessage {
         .orElseGet(() -> messages.text("run.reason", SlackText.line(view.reason(), longest)));
   }
 
+  /** A user by name. An alert or a schedule is named as what it is. */
+  static String requester(RunView view, Messages messages) {
+    String name = view.requester().name();
+    String[] parts = name.split(":", 2);
+    return parts.length == 2 && List.of("alert", "schedule").contains(parts[0])
+        ? messages.text("requester." + parts[0], SlackText.line(parts[1], 100))
+        : SlackText.line(name, 100);
+  }
+
   private List<String> smallPrint(RunView view) {
     List<String> parts = new ArrayList<>();
     parts.add(SlackText.code(view.id(), LONGEST_LINE));
     parts.add(SlackText.link(pages.apply(view), messages.text("run.open")));
-    parts.add(messages.text("run.requester", SlackText.line(view.requester().name(), 100)));
+    parts.add(messages.text("run.requester", requester(view, messages)));
     List<String> approvers =
         view.changes().stream().flatMap(change -> change.approvedBy().stream()).distinct().toList();
     if (!approvers.isEmpty()) {
