@@ -12,6 +12,7 @@
       <h1>${run.title()}</h1>
       <p class="muted facts">
         @template.parts.badge(tone = tone, label = words.state(run.state().word()))
+        @if(run.drill())@template.parts.badge(tone = Tone.WAITING, label = words.text("incident.drill"))@endif
         @if(run.mode() != Mode.EXECUTE)@template.parts.badge(tone = Tone.BUSY, label = words.mode(run.mode().word()))@endif
         @if(run.target().isPlace())<span><strong>${run.target().name()}</strong> (${run.target().environment()})</span>@endif
         <span>${words.text("by", run.requester().name())}</span>

@@ -133,6 +133,7 @@ final class ShownRun {
             List.of(),
             Optional.empty(),
             Optional.empty(),
+            false,
             Text.EMPTY,
             Text.EMPTY,
             List.of());

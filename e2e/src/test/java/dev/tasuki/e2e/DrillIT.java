@@ -251,6 +251,7 @@ final class DrillIT {
             .waits()
             .getFirst();
     awaitPosted(sandbox, incident, "Approval needed");
+    assertThat(sandbox.api().run(run, sandbox.person("hanako")).view().drill()).isTrue();
     assertThat(
             absent.say(
                 "approve", run, "--digest", gate.digest(), "--confirm", "prod", "--reason", "r"))

@@ -225,6 +225,7 @@ public final class RecordingRun implements DynamicWorkflow {
           List.of(),
           Optional.empty(),
           Optional.empty(),
+          false,
           Text.EMPTY,
           Text.EMPTY,
           List.of());

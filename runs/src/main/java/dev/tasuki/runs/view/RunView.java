@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.AlertOrigin;
@@ -35,6 +36,7 @@ import java.util.regex.Pattern;
  * @param answers what users said at gates and in forms and what they ordered, in the order of time
  * @param triage present for a diagnosis that the triage of an incident has started
  * @param agent the AI agent that started it, and wrote its reason
+ * @param drill whether it is practice
  */
 public record RunView(
     String id,
@@ -67,6 +69,7 @@ public record RunView(
     List<Answered> answers,
     Optional<Triage> triage,
     Optional<String> agent,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean drill,
     @Beside Text wrongText,
     @Beside Text nowText,
     @Beside List<Text> noteTexts) {
@@ -149,6 +152,7 @@ public record RunView(
         answers,
         triage,
         agent,
+        drill,
         wrongText,
         now,
         notes);

@@ -214,6 +214,7 @@ final class SampleRuns {
         List.of(),
         Optional.empty(),
         Optional.empty(),
+        false,
         Text.EMPTY,
         Text.EMPTY,
         List.of());

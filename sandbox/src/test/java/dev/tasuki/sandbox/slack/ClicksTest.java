@@ -2,10 +2,14 @@ package dev.tasuki.sandbox.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -110,6 +114,25 @@ class ClicksTest {
   void statusBeginsWithWhatIsWrong() throws Exception {
     fixture.slack.command(SlackFixture.ALICE, "status 7f3ak29q5d");
     assertThat(fixture.told(SlackFixture.ALICE, 1)).contains("What is wrong:* node n1 is ill");
+  }
+
+  @Test
+  void theWindowsAndRepliesAboutARunOfADrillAreMarked() throws Exception {
+    Gestures alice = fixture.slack.as(SlackFixture.ALICE);
+    RunView real = Views.asking(Instant.now(), "Replace n1?", 1);
+    ObjectNode json = Json.mapper().valueToTree(real);
+    for (RunView view :
+        List.of(real, Json.read(json.put("drill", true).toString(), RunView.class))) {
+      fixture.service.view = view;
+      for (String word : List.of("show", "stop")) {
+        alice.command(word + " 7f3ak29q5d");
+        String window = alice.awaitWindow("Replace a node").json().toString();
+        assertThat(window.contains("This is a drill")).as(word).isEqualTo(view.drill());
+        fixture.slack.cancel(SlackFixture.ALICE);
+      }
+    }
+    alice.command("status 7f3ak29q5d");
+    assertThat(alice.awaitTold("Replace a node").text()).startsWith("*TRAINING*");
   }
 
   @Test

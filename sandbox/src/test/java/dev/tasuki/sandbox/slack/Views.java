@@ -266,6 +266,7 @@ public final class Views {
         List.of(),
         Optional.empty(),
         Optional.empty(),
+        false,
         Text.EMPTY,
         Text.EMPTY,
         List.of());

@@ -1,11 +1,14 @@
 package dev.tasuki.slack.run;
 
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.values.message.Messages;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Marks what the runs of a drill post, so that nobody takes it for a real failure. */
 public final class DrillMark {
@@ -19,9 +22,22 @@ public final class DrillMark {
       SlackMessage message, Optional<Occasion> occasion, Locale language) {
     Messages texts = Messages.of(DrillMark.class, language);
     return isDrill(occasion)
-        ? message.marked(
-            texts.text("training"), Block.Named.section(BLOCK, texts.text("training.line")))
+        ? message.marked(texts.text("training"), Block.Named.section(BLOCK, line(language)))
         : message;
+  }
+
+  /** The blocks of a window or a reply about a run, marked likewise. */
+  public static List<Block> on(List<Block> blocks, RunView view, Locale language) {
+    return view.drill()
+        ? Stream.concat(
+                Stream.<Block>of(Block.Named.section(BLOCK, line(language))), blocks.stream())
+            .toList()
+        : blocks;
+  }
+
+  /** Lines of markup about a run, marked likewise. */
+  public static String on(String markup, RunView view, Locale language) {
+    return view.drill() ? line(language) + "\n" + markup : markup;
   }
 
   /** The same for a line outside Slack. */
@@ -29,6 +45,10 @@ public final class DrillMark {
     return isDrill(occasion)
         ? Messages.of(DrillMark.class, language).text("training") + " " + line
         : line;
+  }
+
+  private static String line(Locale language) {
+    return Messages.of(DrillMark.class, language).text("training.line");
   }
 
   private static boolean isDrill(Optional<Occasion> occasion) {

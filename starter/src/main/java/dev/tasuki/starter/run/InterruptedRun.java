@@ -62,6 +62,7 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         last.answers(),
         last.triage(),
         last.agent(),
+        last.drill(),
         wrong,
         now,
         notes);

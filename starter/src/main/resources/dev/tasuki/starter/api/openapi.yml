@@ -960,6 +960,7 @@ components:
         nowText: { $ref: "#/components/schemas/Text" }
         noteTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
         agent: { type: string }
+        drill: { type: boolean, description: "Present, and true, for a run that belongs to a drill." }
     RunChange:
       type: object
       required: [path, action, what, certain, undo, approvedBy, at]

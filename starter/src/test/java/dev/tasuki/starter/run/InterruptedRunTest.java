@@ -52,6 +52,7 @@ class InterruptedRunTest {
             List.of(),
             Optional.of(triage),
             Optional.empty(),
+            false,
             Text.EMPTY,
             Text.EMPTY,
             List.of());

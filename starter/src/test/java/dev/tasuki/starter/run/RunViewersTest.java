@@ -139,6 +139,7 @@ final class RunViewersTest {
             List.of(),
             Optional.empty(),
             Optional.empty(),
+            false,
             Text.EMPTY,
             Text.EMPTY,
             List.of());

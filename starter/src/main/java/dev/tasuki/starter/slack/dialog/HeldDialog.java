@@ -8,6 +8,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.slack.run.StepReference;
@@ -35,7 +36,7 @@ record HeldDialog(RunService service) {
         new ArrayList<>(
             List.of(
                 Block.Header.of(visit.runTexts().text("button." + key)),
-                about(view, visit.runTexts().text(key)),
+                about(visit, view, visit.runTexts().text(key)),
                 Block.Context.of(
                     SlackText.line(
                         held.path() + ": " + held.whyText().in(visit.language()), 600))));
@@ -128,7 +129,10 @@ record HeldDialog(RunService service) {
         "stop",
         RunButtons.STOP,
         Json.write(new StepReference(view.id(), view.firstRunId(), "", 0)),
-        List.of(about(view, changed(visit, view)), changes(visit, chosen), visit.reason(reason)));
+        List.of(
+            about(visit, view, changed(visit, view)),
+            changes(visit, chosen),
+            visit.reason(reason)));
   }
 
   /** Who decides what becomes of the changes sees them. */
@@ -149,14 +153,11 @@ record HeldDialog(RunService service) {
   }
 
   /** Which run a form is about, above a line of markup. */
-  static Block about(RunView view, String markup) {
+  static Block about(PersonRequest visit, RunView view, String markup) {
+    String run =
+        String.join(" · ", view.title(), view.target().name(), view.target().environment());
     return Block.Section.of(
-        "*"
-            + SlackText.line(
-                String.join(" · ", view.title(), view.target().name(), view.target().environment()),
-                300)
-            + "*\n"
-            + markup);
+        DrillMark.on("*" + SlackText.line(run, 300) + "*\n" + markup, view, visit.language()));
   }
 
   static Declined outdated(PersonRequest visit, RunView view) {

@@ -39,7 +39,7 @@ record PauseDialog(RunService service) {
         RunButtons.RESUME,
         command,
         List.of(
-            HeldDialog.about(view, SlackText.said(NowText.of(view, visit.language()), 600)),
+            HeldDialog.about(visit, view, SlackText.said(NowText.of(view, visit.language()), 600)),
             scope(visit, command),
             visit.reason("").optionalIf(true)));
   }

@@ -7,6 +7,7 @@ import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
+import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.Mentions;
 import dev.tasuki.slack.run.MessageContext;
 import dev.tasuki.slack.run.RunMessage;
@@ -29,7 +30,9 @@ record RunDialog(
       return home.open(visit);
     }
     RunView view = service.page(visit.person(), typed.subject().get()).view();
-    return new SlackReply.Said(message(visit).of(view).text(), message(visit).blocks(view));
+    return new SlackReply.Said(
+        DrillMark.on(message(visit).of(view).text(), view, visit.language()),
+        DrillMark.on(message(visit).blocks(view), view, visit.language()));
   }
 
   SlackReply show(PersonRequest visit, TypedCommand typed) {
@@ -92,7 +95,7 @@ record RunDialog(
       blocks.add(Block.Context.of(visit.text("more", Integer.toString(needs.size()))));
     }
     blocks.addAll(run);
-    return visit.window("run", blocks);
+    return visit.window("run", DrillMark.on(blocks, view, visit.language()));
   }
 
   private static ApprovalReference reference(RunView view, RunView.Question question) {

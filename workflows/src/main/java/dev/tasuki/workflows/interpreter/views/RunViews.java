@@ -176,6 +176,7 @@ public final class RunViews {
         List.of(),
         start.occasion().flatMap(Occasion::triage),
         start.agent(),
+        start.occasion().filter(Occasion::drill).isPresent(),
         wrong,
         now,
         notes);
