@@ -3,6 +3,11 @@ title: Find what an upgrade would update, and what blocks it
 parameters:
   version: { type: string, description: The Kubernetes version to reach }
   subnets: { type: list, of: string, description: Those of the control plane }
+limits:
+  freeAddresses: { type: int, default: 5, min: 5, max: 256,
+                   description: The free addresses that each subnet of the control plane must have }
+  kubeletSkew: { type: int, default: 3, min: 1, max: 3,
+                 description: How many minor versions a kubelet may be behind after the upgrade }
 steps:
   - id: insights                          # EKS renews them daily; they include calls of removed APIs
     action: aws.call
@@ -22,13 +27,13 @@ steps:
   - id: subnets
     action: aws.call
     with: { service: ec2, operation: DescribeSubnets, params: { subnetIds: "${params.subnets}" } }
-    keep: { full: "result.subnets.filter(s, s.availableIpAddressCount < 5).map(s, s.subnetId)" }
+    keep: { full: "result.subnets.filter(s, s.availableIpAddressCount < limits.freeAddresses).map(s, s.subnetId)" }
   - id: nodes
     action: kubernetes.list
     with: { kind: Node, limit: 5000 }
-    keep:                                 # a kubelet may be three minor versions behind
+    keep:
       tooOld: >-
-        distinct(result.items.filter(n, n.kubeletMinor > 0 && n.kubeletMinor < int(params.version.split(".")[1]) - 3)
+        distinct(result.items.filter(n, n.kubeletMinor > 0 && n.kubeletMinor < int(params.version.split(".")[1]) - limits.kubeletSkew)
         .map(n, n.kubeletVersion))
   - id: budgets
     action: kubernetes.list
@@ -79,7 +84,7 @@ steps:
         "from": a.steps.installed.version.orValue(""), "to": a.steps.offered.version.orValue("")})
   - set:
       obstacles: >-
-        translated(steps.subnets.full.map(s, fill("{0} has fewer than 5 free addresses", s))
+        translated(steps.subnets.full.map(s, fill("{0} has fewer than {1} free addresses", s, limits.freeAddresses))
         + steps.nodes.tooOld.map(v, fill("kubelet {0} is too old", v))
         + steps.budgets.tight.map(b, fill("PodDisruptionBudget {0} allows no eviction", b))
         + vars.addons.filter(a, a.to == "").map(a, fill("{0} {1} has no version that fits", a.name, a.from)))
