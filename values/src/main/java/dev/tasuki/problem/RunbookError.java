@@ -40,6 +40,10 @@ public enum RunbookError {
   FILE_NOT_SOUND("TSK114", AUTHOR, "A file that this one uses has errors of its own."),
   TEXT_MISSING(
       "TSK115", AUTHOR, "A translation file lacks a text of the runbook, or has an extra one."),
+  ORIGINAL_CHANGED(
+      "TSK116",
+      AUTHOR,
+      "The shipped runbook or the English text that a file was made from has changed."),
   // Meaning: what the checker proves.
   EXPRESSION_INVALID("TSK201", AUTHOR, "An expression does not compile or has the wrong type."),
   TEMPLATE_INVALID("TSK202", AUTHOR, "A template is not closed, or is not allowed in this place."),

@@ -69,7 +69,7 @@ public final class CopyCheck {
         ? Optional.empty()
         : Optional.of(
             Problem.warning(
-                    RunbookError.RUNBOOK_CHANGED,
+                    RunbookError.ORIGINAL_CHANGED,
                     place,
                     "the shipped runbook \"%s\" has changed since this copy was made from it"
                         .formatted(origin.runbook()))
@@ -105,7 +105,7 @@ public final class CopyCheck {
                   && !Objects.equals(englishNow.get(key), englishBefore.get(key))) {
                 warnings.add(
                     Problem.warning(
-                            RunbookError.TEXT_MISSING,
+                            RunbookError.ORIGINAL_CHANGED,
                             text.place(),
                             "the original of \"%s\" has changed, and this translation has not"
                                 .formatted(key))
