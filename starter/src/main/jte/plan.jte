@@ -1,3 +1,4 @@
+@import dev.tasuki.runbook.customise.SettingLines
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.runbook.RunbookScreen
@@ -48,6 +49,13 @@
               </div>
             </div>
           @endfor
+        </section>
+      @endif
+      @if(!plan.settings().isEmpty())
+        !{var settings = new SettingLines(words.language());}
+        <section class="card">
+          <h2>${settings.heading()}</h2>
+          @for(String line : settings.of(plan.runbook(), plan.settings()))<p class="row">${line}</p>@endfor
         </section>
       @endif
     </div>

@@ -2,6 +2,7 @@ package dev.tasuki.cli.customise;
 
 import dev.tasuki.cli.IndentedText;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.customise.SettingLines;
 import dev.tasuki.runbook.parse.Limit;
 import dev.tasuki.runbook.pinned.AppliedSetting;
 import dev.tasuki.runs.view.TerminalText;
@@ -37,19 +38,12 @@ public final class SettingsText {
     }
   }
 
-  /** For a plan; nothing without settings. Those of a child begin with the child's id. */
+  /** For a plan; nothing without settings. */
   public void write(String runbook, List<AppliedSetting> settings) {
     if (!settings.isEmpty()) {
-      text.head(texts.text("settings"));
-    }
-    for (AppliedSetting one : settings) {
-      String key = one.runbook().equals(runbook) ? one.key() : one.runbook() + ": " + one.key();
-      String value =
-          one.instead()
-              .map(shipped -> texts.text("instead", one.value(), shipped))
-              .orElse(one.value());
-      String where = texts.text("scope." + one.scope().kind(), one.scope().name());
-      text.line(1, TerminalText.line(texts.text("setting", key, value, where)));
+      SettingLines lines = new SettingLines(texts.language());
+      text.head(lines.heading());
+      lines.of(runbook, settings).forEach(line -> text.line(1, TerminalText.line(line)));
     }
   }
 

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.GuardDefinition;
+import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.link.Linked;
@@ -105,6 +106,21 @@ public final class CheckedRunbook {
         .flatMap(wanted -> variants().stream().filter(one -> one.scope.equals(wanted)))
         .findFirst()
         .orElse(this);
+  }
+
+  /**
+   * One of its parameters, for a form that is filled in before the target is chosen. A default that
+   * depends on the target is left out: sent as a value, it would replace the target's own.
+   */
+  public Parameter onAnyTarget(Parameter parameter) {
+    long defaults =
+        variants().stream()
+            .flatMap(variant -> variant.definition().parameters().stream())
+            .filter(same -> same.name().equals(parameter.name()))
+            .map(Parameter::defaultValue)
+            .distinct()
+            .count();
+    return defaults == 1 ? parameter : parameter.asOptional();
   }
 
   /** The file it was read from. */

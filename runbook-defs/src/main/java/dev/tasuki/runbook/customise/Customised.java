@@ -9,6 +9,7 @@ import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
+import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.Collection;
 import java.util.Collections;
@@ -75,7 +76,10 @@ public record Customised(
         variants.put(
             id,
             new RunbookVariants(settings, plain, files, configuration.get(), problems).of(runbook));
-      } else if (!files.ids(FileKind.RUNBOOK).contains(id)) {
+      } else if (files.ids(FileKind.RUNBOOK).contains(id)) {
+        problems.add(
+            unchecked(settings.runbook(), files.runbook(id).place().file(), plain.problems()));
+      } else {
         problems.add(unknown(settings.runbook(), files, shipped));
       }
       if (problems.hasErrors()) {
@@ -108,6 +112,21 @@ public record Customised(
           first.put(id, joined.getFirst());
         });
     return first;
+  }
+
+  /** Else {@code check} would pass settings that it has never looked at. */
+  private static Problem unchecked(Scalar id, String file, List<Problem> plain) {
+    Problem problem =
+        Problem.warning(
+            RunbookError.FILE_NOT_SOUND,
+            id.place(),
+            "\"%s\" is left out even without settings, so they were not checked"
+                .formatted(id.text()));
+    return plain.stream()
+        .filter(one -> one.severity() == Severity.ERROR && one.place().file().equals(file))
+        .findFirst()
+        .map(first -> problem.withHint(first.message()))
+        .orElse(problem);
   }
 
   private static Problem unknown(Scalar id, NeededFiles files, Collection<String> shipped) {

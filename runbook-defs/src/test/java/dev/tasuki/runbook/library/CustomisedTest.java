@@ -7,6 +7,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.TriggerStart;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.trigger.TriggerMatcher;
@@ -152,6 +153,31 @@ final class CustomisedTest {
     assertThat(library.problemsOfSettings().get("node-replace"))
         .anyMatch(
             one -> one.message().contains(message) && one.place().file().endsWith("tasuki.yml"));
+  }
+
+  @Test
+  void theSettingsOfARunbookThatIsLeftOutAnywayAreSaidToBeUnchecked() throws IOException {
+    Files.writeString(
+        folder.resolve("broken.yaml"),
+        PARENT.replace("parent", "broken").replace("node-replace", "nobody"));
+
+    assertThat(load("broken: { limits: { any: 1 } }").problemsOfSettings().get("broken"))
+        .singleElement()
+        .matches(one -> one.message().contains("not checked"))
+        .matches(one -> one.hint().orElseThrow().contains("\"nobody\""));
+  }
+
+  @Test
+  void aFormLeavesOutADefaultThatDependsOnTheTarget() throws IOException {
+    CheckedRunbook runbook =
+        load("node-replace: { parameters: { steady: 1m }, targets: { prod-a: { parameters: { patience: 9m } } } }")
+            .find("node-replace")
+            .orElseThrow();
+
+    assertThat(runbook.definition().parameters().stream().map(runbook::onAnyTarget))
+        .filteredOn(field -> field.defaultValue().isPresent() || field.required())
+        .extracting(Parameter::name)
+        .containsExactly("node", "steady");
   }
 
   @Test

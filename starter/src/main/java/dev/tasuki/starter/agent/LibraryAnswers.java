@@ -2,10 +2,12 @@ package dev.tasuki.starter.agent;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.runbook.customise.SettingLines;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.starter.library.StartableRunbook;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** What an agent is told of runbooks. Their authors wrote all of it. */
@@ -25,7 +27,9 @@ final class LibraryAnswers {
     static Described of(StartableRunbook runbook) {
       RunbookDefinition it = runbook.definition();
       return new Described(
-          Brief.of(runbook), it.symptoms(), it.parameters().stream().map(Input::of).toList());
+          Brief.of(runbook),
+          it.symptoms(),
+          it.parameters().stream().map(runbook::onAnyTarget).map(Input::of).toList());
     }
   }
 
@@ -49,14 +53,15 @@ final class LibraryAnswers {
     }
   }
 
-  record Plan(String runbook, String target, List<Change> changes) {
+  record Plan(String runbook, String target, List<Change> changes, List<String> settings) {
     static Plan of(PlanAnswer plan) {
       return new Plan(
           plan.runbook(),
           plan.target().name(),
           plan.changes().stream()
               .map(it -> new Change(it.title(), it.action(), it.risk(), it.undo()))
-              .toList());
+              .toList(),
+          new SettingLines(Locale.ENGLISH).of(plan.runbook(), plan.settings()));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.starter.library;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.TriggerStart;
 import dev.tasuki.runbook.library.BundleOrigin;
@@ -39,6 +40,11 @@ public interface StartableRunbook {
   /** Whether it is that variant; the triggers of the others do not count there. */
   default boolean isFor(Target target) {
     return on(target).scope().equals(scope());
+  }
+
+  /** See {@link CheckedRunbook#onAnyTarget}. */
+  default Parameter onAnyTarget(Parameter parameter) {
+    return source().map(checked -> checked.onAnyTarget(parameter)).orElse(parameter);
   }
 
   /** With its texts in every language; absent where it comes from no library. */

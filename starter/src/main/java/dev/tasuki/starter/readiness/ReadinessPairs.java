@@ -165,7 +165,7 @@ final class ReadinessPairs {
    */
   Optional<RunStart> run(Pair pair, Instant night) {
     ReadinessSettings settings = configuration.readiness().orElseThrow();
-    StartableRunbook runbook = runbooks.get(pair.runbook());
+    StartableRunbook runbook = runbooks.get(pair.runbook()).on(pair.target());
     Optional<ReadinessSettings.Sample> sample =
         settings.sample(pair.runbook(), pair.target().name());
     if (sample.isEmpty()

@@ -119,7 +119,9 @@ final class StartRoutes {
             .asking(runbook.target() == TargetKind.NONE ? List.of() : List.of(target))
             .asking(
                 ParameterInputs.of(
-                    runbook.parameters(), startable.renamed(given.parameters()), words))
+                    runbook.parameters().stream().map(startable::onAnyTarget).toList(),
+                    startable.renamed(given.parameters()),
+                    words))
             .asking(
                 Input.radio(
                         "mode",

@@ -4,6 +4,7 @@ import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.record.Target;
+import dev.tasuki.runbook.customise.SettingLines;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.slack.blockkit.Lines;
@@ -78,12 +79,24 @@ final class PlanWords {
     more(lines, changes.size());
     lines.addAll(
         Lines.first(plan.gates().stream().map(this::gate).distinct().toList(), MOST, messages));
+    settings(lines, plan);
     if (!plan.open().isEmpty()) {
       lines.add(messages.text("start.open"));
       plan.open().stream().limit(MOST).forEach(open -> lines.add("    • " + open(open)));
       more(lines, plan.open().size());
     }
     return lines;
+  }
+
+  private void settings(List<String> lines, PlanAnswer plan) {
+    if (!plan.settings().isEmpty()) {
+      SettingLines words = new SettingLines(messages.language());
+      lines.add("*" + words.heading() + ":*");
+      words.of(plan.runbook(), plan.settings()).stream()
+          .limit(MOST)
+          .forEach(line -> lines.add("    • " + shown(line)));
+      more(lines, plan.settings().size());
+    }
   }
 
   /** A line about another open run, with its state in the reader's language. */

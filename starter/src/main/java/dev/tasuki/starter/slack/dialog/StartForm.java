@@ -38,21 +38,8 @@ record StartForm(RunService service, LoadedChoices choices) {
     return checked(id).definition(visit.language().getLanguage());
   }
 
-  /** A default that depends on the target is not filled in: the target may be chosen later. */
   List<Parameter> fields(PersonRequest visit, String id) {
-    List<CheckedRunbook> variants = checked(id).variants();
-    return runbook(visit, id).parameters().stream()
-        .map(field -> defaults(field, variants) == 1 ? field : field.asOptional())
-        .toList();
-  }
-
-  private static long defaults(Parameter field, List<CheckedRunbook> variants) {
-    return variants.stream()
-        .flatMap(variant -> variant.definition().parameters().stream())
-        .filter(same -> same.name().equals(field.name()))
-        .map(Parameter::defaultValue)
-        .distinct()
-        .count();
+    return runbook(visit, id).parameters().stream().map(checked(id)::onAnyTarget).toList();
   }
 
   private CheckedRunbook checked(String id) {
