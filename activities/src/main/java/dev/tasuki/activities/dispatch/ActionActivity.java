@@ -19,6 +19,7 @@ import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.SignedEntries;
 import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.trust.Proven;
 import dev.tasuki.values.json.Json;

@@ -26,7 +26,9 @@ import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.aws.diagnosis.DiagnoseAwsHandler;
 import dev.tasuki.activities.aws.diagnosis.DiagnoseDatabaseHandler;
 import dev.tasuki.activities.aws.diagnosis.DiagnoseLoadBalancerHandler;
+import dev.tasuki.activities.aws.generic.ComposedReadHandler;
 import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.catalogue.aws.state.ComposedRead;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -38,6 +40,10 @@ public final class TypedAwsHandlers {
     AwsSteps steps = new AwsSteps(aws, clock);
     return List.of(
         new ActivateAccessKeyHandler(steps),
+        new ComposedReadHandler<>(ComposedRead.AUDIT_RECORDING, aws, clock),
+        new ComposedReadHandler<>(ComposedRead.DATABASE, aws, clock),
+        new ComposedReadHandler<>(ComposedRead.RULE_DRIFT, aws, clock),
+        new ComposedReadHandler<>(ComposedRead.RULE_FIX, aws, clock),
         new ContainPrincipalHandler(steps),
         new CutOverDatabaseHandler(steps),
         new DeactivateAccessKeyHandler(steps),

@@ -28,6 +28,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.trust.Proven;
 import dev.tasuki.values.json.Json;
 import io.temporal.activity.DynamicActivity;

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.aws.CallAws;
+import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.values.type.ValueType;
 import java.util.Collection;
 import java.util.List;

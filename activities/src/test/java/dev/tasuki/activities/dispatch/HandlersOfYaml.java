@@ -24,6 +24,7 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.values.json.Json;
 import io.temporal.failure.ApplicationFailure;
 import java.io.IOException;

@@ -11,6 +11,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.input.ChangedInputs;
 import dev.tasuki.runbook.input.GivenInputs;
+import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Severity;

@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.kubernetes.node.DrainNode;
 import dev.tasuki.catalogue.probe.TcpProbe;
 import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.input.Inputs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,8 @@
 package dev.tasuki.runbook.testing;
 
 import dev.tasuki.catalogue.aws.operation.AwsSpelling;
+import dev.tasuki.catalogue.aws.state.ComposedRead;
+import dev.tasuki.catalogue.aws.state.ComposedRequest;
 import dev.tasuki.catalogue.value.AnswerCompletion;
 import dev.tasuki.catalogue.value.AnswerCompletion.Flaw;
 import dev.tasuki.problem.RunbookError;
@@ -73,6 +75,9 @@ final class ReplyParser {
       if (!path.action().isEmpty()) {
         known.add(path.name().equals("undo") ? path.example() : path.name());
         known.add(path.action());
+        ComposedRead.of(path.action())
+            .ifPresent(
+                read -> read.requests().forEach(one -> known.add(path.name() + "/" + one.name())));
       }
     }
     context.unknown(
@@ -96,6 +101,7 @@ final class ReplyParser {
       }
     }
     ofGuard(key).ifPresent(types::add);
+    requests(StepPaths.pattern(key)).forEach(request -> types.add(ActionFacts.of(request.facts())));
     if (types.isEmpty() && context.runbook.actions().containsKey(key)) {
       types.add(context.runbook.facts(key));
     }
@@ -103,6 +109,28 @@ final class ReplyParser {
       return types(HealthAnswers.ACTION);
     }
     return types.stream().distinct().toList();
+  }
+
+  /** The requests of composed reads that may get the answer, in the body and in guards. */
+  private List<ComposedRequest> requests(String key) {
+    List<ComposedRequest> found = new ArrayList<>();
+    context
+        .paths
+        .all()
+        .forEach(path -> found.addAll(RequestPaths.answered(key, path.pattern(), path.action())));
+    context
+        .runbook
+        .guards()
+        .forEach(
+            (id, guard) -> {
+              for (PlacedStep placed : Outline.of(guard).placedSteps()) {
+                if (placed.step() instanceof Step.Action step) {
+                  found.addAll(
+                      RequestPaths.answered(key, id + "/" + pathInGuard(placed), step.action()));
+                }
+              }
+            });
+    return found;
   }
 
   /** A read in a guard, by {@code GUARD/STEP} or {@code GUARD/BLOCK/STEP}. */

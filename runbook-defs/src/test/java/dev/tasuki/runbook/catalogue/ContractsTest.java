@@ -11,6 +11,7 @@ import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.catalogue.Timing;
+import dev.tasuki.catalogue.aws.state.ComposedRead;
 import dev.tasuki.catalogue.value.AnswerCompletion;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Bindings;
@@ -132,7 +133,9 @@ class ContractsTest {
           Timing timing = facts.timing();
           assertThat(timing.attempt()).isGreaterThan(timing.request());
           assertThat(timing.settle()).isGreaterThan(timing.request());
-          assertThat(facts.permissions()).isNotEmpty();
+          boolean sendsNothing =
+              ComposedRead.of(facts.action()).filter(read -> read.requests().isEmpty()).isPresent();
+          assertThat(facts.permissions().isEmpty()).isEqualTo(sendsNothing);
           assertThat(facts.manual()).isNotEmpty();
           if (facts.risk().changes()) {
             assertThat(timing.heartbeat()).isLessThanOrEqualTo(Duration.ofSeconds(10));

@@ -4,6 +4,7 @@ import dev.tasuki.runbook.testing.HealthAnswers;
 import dev.tasuki.runbook.testing.Reply;
 import dev.tasuki.runbook.testing.RunbookTestCase;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,8 +36,14 @@ final class Script {
 
   /** The answer to the next try of a step; nothing where the test is silent. */
   Optional<Reply> next(String path, String action) {
+    return next(List.of(path), action);
+  }
+
+  /** The same for a request that has several paths. The longest key counts. */
+  Optional<Reply> next(List<String> paths, String action) {
+    String path = paths.getFirst();
     List<Reply> replies =
-        keys(path, action).stream()
+        keys(paths, action).stream()
             .map(key -> answers.getOrDefault(key, List.of()))
             .filter(found -> !found.isEmpty())
             .findFirst()
@@ -53,7 +60,18 @@ final class Script {
   }
 
   /** {@code each.0/cordon/undo}, {@code cordon/undo}, and then the action. */
-  private static List<String> keys(String path, String action) {
+  private static List<String> keys(List<String> paths, String action) {
+    List<String> keys = new ArrayList<>();
+    paths.forEach(path -> keys.addAll(endings(path)));
+    keys.sort(Comparator.comparingInt(key -> -key.split("/", -1).length));
+    keys.add(action);
+    if (action.equals(HealthAnswers.ACTION)) {
+      keys.add(HealthAnswers.EARLIER_ACTION);
+    }
+    return keys;
+  }
+
+  private static List<String> endings(String path) {
     List<String> keys = new ArrayList<>();
     String rest = path;
     while (!rest.equals("undo") && !rest.equals("probe")) {
@@ -67,10 +85,6 @@ final class Script {
         break;
       }
       rest = rest.substring(slash + 1);
-    }
-    keys.add(action);
-    if (action.equals(HealthAnswers.ACTION)) {
-      keys.add(HealthAnswers.EARLIER_ACTION);
     }
     return keys;
   }

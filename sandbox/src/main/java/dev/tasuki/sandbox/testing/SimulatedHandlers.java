@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Fidelity;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.answer.ScriptedAnswer;
+import dev.tasuki.catalogue.aws.state.ComposedRead;
 import dev.tasuki.catalogue.value.AnswerCompletion;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -166,7 +167,9 @@ final class SimulatedHandlers implements DynamicActivity {
         lost == null
             ? script.next(path, facts.name())
             : Optional.of(lost.then().orElse(new Reply.Says(new TreeMap<>())));
-    return switch (reply.orElseGet(() -> unsaid(path, call, facts))) {
+    return switch (reply
+        .or(() -> composed(path, call, facts))
+        .orElseGet(() -> unsaid(path, call, facts))) {
       case Reply.Says says -> answer(path, call, facts, says);
       case Reply.Holds holds -> {
         SortedMap<String, Object> output = new TreeMap<>();
@@ -191,10 +194,7 @@ final class SimulatedHandlers implements DynamicActivity {
           .ifPresent(value -> constants.put(input, String.valueOf(value)));
     }
     SortedMap<String, Object> output = new TreeMap<>();
-    Instant now =
-        Instant.ofEpochMilli(
-            Activity.getExecutionContext().getInfo().getCurrentAttemptScheduledTimestamp());
-    if (AnswerCompletion.complete(facts.output(), constants, says.output(), now).answer()
+    if (AnswerCompletion.complete(facts.output(), constants, says.output(), now()).answer()
         instanceof Map<?, ?> fields) {
       fields.forEach((field, value) -> output.put(String.valueOf(field), value));
     }
@@ -241,6 +241,27 @@ final class SimulatedHandlers implements DynamicActivity {
           call.keeping().get().reduce(whole.output(), facts.output()), whole.changed());
     } catch (RunbookException e) {
       return ActionAnswer.flawed(String.valueOf(e.getMessage()), whole.changed());
+    }
+  }
+
+  private static Instant now() {
+    return Instant.ofEpochMilli(
+        Activity.getExecutionContext().getInfo().getCurrentAttemptScheduledTimestamp());
+  }
+
+  /** What a composed read makes of the answers to its requests; empty for other actions. */
+  private Optional<Reply> composed(String path, ActionCall call, ActionFacts facts) {
+    SimulatedAws aws = new SimulatedAws(script, path, now());
+    try {
+      return ComposedRead.of(facts.name())
+          .map(one -> new Reply.Says(aws.output(one, call.input())));
+    } catch (RunbookException e) {
+      return Optional.of(new Reply.Fails(e.error(), e.text().english()));
+    } catch (SimulatedAws.Unanswered e) {
+      ledger.failure(String.valueOf(e.getMessage()));
+      stop.run();
+      return Optional.of(
+          new Reply.Fails(RunbookError.TARGET_INVALID, "the test has no answer for it"));
     }
   }
 

@@ -10,6 +10,7 @@ import dev.tasuki.activities.tests.aws.InterruptedStep.Mishap;
 import dev.tasuki.activities.tests.aws.InterruptedStep.SentCall;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.Look;
+import dev.tasuki.catalogue.aws.state.ComposedRead;
 import dev.tasuki.values.message.Sentences;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,6 +70,7 @@ class InterruptedAwsActionsIT {
             TypedAwsHandlers.on(SdkCalls.NONE, InstantSource.system()).stream()
                 .map(handler -> handler.contract().name())
                 // These only read and resume nothing, and have tests of their own.
+                .filter(name -> ComposedRead.of(name).isEmpty())
                 .filter(name -> !name.endsWith(".diagnose"))
                 .toList());
   }

@@ -1,4 +1,4 @@
-package dev.tasuki.activities.dispatch;
+package dev.tasuki.runbook.input;
 
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.ContractFacts;
@@ -6,7 +6,6 @@ import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.ContractSchema.Input;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.runbook.input.GivenInputs;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;

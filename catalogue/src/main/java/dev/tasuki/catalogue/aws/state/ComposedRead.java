@@ -1,0 +1,43 @@
+package dev.tasuki.catalogue.aws.state;
+
+import dev.tasuki.catalogue.ActionContract;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * An action that is a function of its input and of AWS's answers.
+ *
+ * @param requests all that it may send
+ */
+public record ComposedRead<I extends Record, O>(
+    ActionContract<I, O> contract,
+    List<ComposedRequest> requests,
+    BiFunction<I, AwsReads, O> reading) {
+  public static final ComposedRead<ReadAuditRecording.Input, ReadAuditRecording.Output>
+      AUDIT_RECORDING =
+          new ComposedRead<>(
+              ReadAuditRecording.CONTRACT, AuditRecording.REQUESTS, AuditRecording::read);
+  public static final ComposedRead<ReadDatabase.Input, ReadDatabase.Output> DATABASE =
+      new ComposedRead<>(ReadDatabase.CONTRACT, DatabaseRoles.REQUESTS, DatabaseRoles::read);
+  public static final ComposedRead<ReadRuleDrift.Input, ReadRuleDrift.Output> RULE_DRIFT =
+      new ComposedRead<>(ReadRuleDrift.CONTRACT, RuleDrift.REQUESTS, RuleDrift::read);
+  public static final ComposedRead<PlanRuleFix.Input, PlanRuleFix.Output> RULE_FIX =
+      new ComposedRead<>(PlanRuleFix.CONTRACT, List.of(), (input, _) -> RuleDrift.fix(input));
+
+  public ComposedRead {
+    requests = List.copyOf(requests);
+  }
+
+  /** Empty for any other kind of action. */
+  public static Optional<ComposedRead<?, ?>> of(String action) {
+    return Stream.<ComposedRead<?, ?>>of(AUDIT_RECORDING, DATABASE, RULE_DRIFT, RULE_FIX)
+        .filter(one -> one.contract().name().equals(action))
+        .findFirst();
+  }
+
+  public O read(I input, AwsReads aws) {
+    return reading.apply(input, aws);
+  }
+}
