@@ -12,13 +12,13 @@ single.message: ${params.group} はクラスターモードのため、昇格で
 replica.message: ${params.group} にレプリカがないか、指定されたレプリカがありません。レプリカを追加するか、スナップショットから復元してください。
 finding.message: >-
   ${params.group} のプライマリは ${steps.was.primary} です。
-  実行すると、遅延が ${params.maxLagMillis} ms 以内であれば ${vars.failoverTarget}（${steps.was.lagMillis < 0 ? "遅延は不明" : "遅延 " + string(steps.was.lagMillis) + " ms"}）を昇格します。
+  実行すると、遅延が ${params.maxLagMillis} ms 以内であれば ${vars.failoverTarget}（${vars.lag.ja}）を昇格します。
   直近のイベント: ${listed(steps.history.last.orValue("参照できません"), "2 時間以内になし")}。
   負荷は新しいプライマリに移るため、先に遅いコマンドとホットキーを確認してください。
 failover.title: ${vars.failoverTarget} を昇格
 failover.gate: >-
   ${params.group} のプライマリを ${steps.was.primary} から ${vars.failoverTarget} に切り替えますか？
-  接続は切れ、未反映の書き込み（${steps.was.lagMillis < 0 ? "遅延は不明" : "遅延 " + string(steps.was.lagMillis) + " ms"}）は失われます。
+  接続は切れ、未反映の書き込み（${vars.lag.ja}）は失われます。
   その間、自動フェイルオーバーは無効になります。
 manual.title: 自動フェイルオーバーを無効化
 manual.undo: 最後に必ず有効に戻します。
@@ -33,4 +33,7 @@ promoted.message: ${vars.failoverTarget} がプライマリになりました。
 isManual.status: 'グループの状態: ${listed(result.replicationGroups.map(g, g.status), "-")}。自動フェイルオーバー: ${listed(result.replicationGroups.map(g, g.automaticFailover), "-")}'
 isAutomatic.status: 'グループの状態: ${listed(result.replicationGroups.map(g, g.status), "-")}。自動フェイルオーバー: ${listed(result.replicationGroups.map(g, g.automaticFailover), "-")}'
 calm.status: 'グループの状態: ${listed(result.replicationGroups.map(g, g.status), "-")}'
-isPrimary.status: 'プライマリ: ${listed(flatten(flatten(result.replicationGroups.map(g, g.nodeGroups)).map(n, n.nodeGroupMembers)).filter(m, m.currentRole == "primary").map(m, m.cacheClusterId), "なし")}'
+isPrimary.status: 'プライマリ: ${listed(result.primaries, "なし")}'
+words:
+  behind by an unknown time: 遅延は不明
+  about {0} ms behind: 遅延 {0} ms

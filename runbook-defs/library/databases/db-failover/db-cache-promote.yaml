@@ -3,6 +3,7 @@ title: Make a replica the primary of an ElastiCache group
 summary: >-
   After approval, promotes the replica and ends the run. ElastiCache allows manual promotion only while automatic failover
   and Multi-AZ are off. So they are switched off first, and on again at the end, also after an undo.
+# Refuses: a group that is not available, has cluster mode on, or has no such replica.
 parameters:
   group: { type: name, description: Id of the replication group }
   failoverTarget: { type: string, formerly: heir, description: The failover target; empty for a replica in another zone }
@@ -11,7 +12,9 @@ parameters:
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - { id: was, run: db-cache-state, with: { group: "${params.group}", heir: "${params.failoverTarget}", region: "${params.region}" } }
-  - set: { failoverTarget: steps.was.heir }
+  - set:
+      failoverTarget: steps.was.heir
+      lag: 'translated(steps.was.lagMillis < 0 ? "behind by an unknown time" : fill("about {0} ms behind", steps.was.lagMillis))'
   - id: history
     action: aws.call
     with: { service: elasticache, operation: DescribeEvents, limit: 1000, complete: true, region: "${params.region}",
@@ -33,16 +36,15 @@ steps:
     finish:
       outcome: done
       message: >-
-        ${steps.was.primary} is the primary of ${params.group}. It would promote ${vars.failoverTarget}, which is ${steps.was.lagMillis < 0
-        ? "behind by an unknown time" : "about " + string(steps.was.lagMillis) + " ms behind"}, if that is at most ${params.maxLagMillis}
-        ms. Last event: ${listed(steps.history.last.orValue("could not be read"), "none in two hours")}. Check slow commands and hot keys
-        first: load follows the primary.
+        ${steps.was.primary} is the primary of ${params.group}.
+        It would promote ${vars.failoverTarget}, which is ${vars.lag.en}, if that is at most ${params.maxLagMillis} ms.
+        Last event: ${listed(steps.history.last.orValue("could not be read"), "none in two hours")}.
+        Check slow commands and hot keys first: load follows the primary.
   - id: failover
     title: Promote ${vars.failoverTarget}
     gate: >-
       Make ${vars.failoverTarget} the primary of ${params.group} instead of ${steps.was.primary}? Connections break, and writes that it
-      lacks are lost: it is ${steps.was.lagMillis < 0 ? "behind by an unknown time" : "about " + string(steps.was.lagMillis) + " ms
-      behind"}. Automatic failover is off meanwhile.
+      lacks are lost: it is ${vars.lag.en}. Automatic failover is off meanwhile.
     lock: database/${params.group}
     guards:
       - db-cache-has-heir:
@@ -84,12 +86,12 @@ steps:
         action: aws.call
         with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
                 params: { replicationGroupId: "${params.group}" } }
-        until: >-
-          result.replicationGroups.exists(g, g.nodeGroups.exists(n,
-          n.nodeGroupMembers.exists(m, m.cacheClusterId == vars.failoverTarget && m.currentRole == "primary")))
-        status: >-
-          primary: ${listed(flatten(flatten(result.replicationGroups.map(g, g.nodeGroups)).map(n, n.nodeGroupMembers)).filter(m,
-          m.currentRole == "primary").map(m, m.cacheClusterId), "none")}
+        keep:
+          primaries: >-
+            cel.bind(shards, flatten(result.replicationGroups.map(g, g.nodeGroups)),
+            flatten(shards.map(s, s.nodeGroupMembers)).filter(m, m.currentRole == "primary").map(m, m.cacheClusterId))
+        until: vars.failoverTarget in result.primaries
+        status: 'primary: ${listed(result.primaries, "none")}'
         every: 10s
         within: 15m
     finally:

@@ -27,6 +27,7 @@ global.title: 承認後にグローバルデータベースを別リージョン
 despiteKnown.message: despite が「${params.despite.join(", ")}」です。unknown-lag、no-backup、pending-change から指定してください。
 events.evidence: 直近 2 時間の RDS イベント
 finish-1.message: ${steps.db.name} はすでに ${steps.db.status} です。5 分後に再確認してください。
+up.message: ${steps.db.name} またはそのライターはまだ ${vars.notUpYet[0]} です。フェイルオーバーでは解決しないため、available になるまで待ってください。
 assert-1.message: ${steps.db.name} は ${steps.db.status} です。レプリカでも同じ問題が起きるため、原因を解消してください。
 assert-2.message: ${params.database} は ${steps.db.name} のリーダーです。フェイルオーバーではなく、再起動か交換を行ってください。
 assert-3.message: >-
@@ -38,18 +39,26 @@ finding.message: >-
   直近のイベント: ${listed(steps.events.last.orValue("参照できません"), "2 時間以内になし")}。
   AWS の障害情報: ${listed(steps.around.awsIssues, "確認できたものはなし")}。
   負荷は新しいライターに移るため、先にスロークエリと長時間トランザクションを確認してください。${
-  steps.db.isCluster && steps.db.engine == "mysql" ? "RDS for MySQL では RDS が昇格先を選ぶため、別のリーダーになることがあります。" : ""}
+  vars.rdsChooses ? "RDS for MySQL では RDS が昇格先を選ぶため、別のリーダーになることがあります。" : ""}
 failover.title: ${steps.db.name} をフェイルオーバー
 failover.gate: >-
   ${steps.db.name} を ${steps.db.writer} から ${vars.failoverTarget}（${steps.db.lagInWords.ja}）へフェイルオーバーしますか？
   すべての接続が切れ、実行中のトランザクションはロールバックされます。
   許容するリスク: ${listed(params.despite, "なし")}。${
-  !steps.db.isCluster ? "インスタンスを再起動するため、再起動待ちのパラメータも適用されます。"
-  : steps.db.engine == "mysql" ? "RDS for MySQL では RDS が昇格先を選ぶため、遅延を確認していない別のリーダーになることがあります。" : ""}
+  steps.db.isCluster ? "" : "インスタンスを再起動するため、再起動待ちのパラメータも適用されます。"}${
+  vars.rdsChooses ? "RDS for MySQL では RDS が昇格先を選ぶため、遅延を確認していない別のリーダーになることがあります。" : ""}
+promote.title: クラスター ${steps.db.name} をフェイルオーバー
+promote.undo: フェイルバックも停止を伴うため、別の実行で行います。
+promoted.title: 別のメンバーがライター、${steps.db.writer} がリーダーになるまで確認
+promoted.status: 'クラスターの状態: ${result.status}。ライター: ${listed(result.writers, "なし")}'
+reboot.title: ${steps.db.name} をフェイルオーバー付きで再起動
+reboot.undo: フェイルバックも停止を伴うため、別の実行で行います。
+moved.title: ${steps.db.name} が ${steps.db.writer} 以外で available になるまで確認
+moved.status: 'インスタンスの状態: ${result.status}（${result.zone}）'
 calm.title: アラームが OK に戻るまで確認
 finish-2.message: '${steps.db.name} のフェイルオーバーが完了しました。${steps.db.writer} に書き込み続けるクライアントは再起動してください。${params.probeSchema == "" ? "書き込みはテストしていません。" : ""}'
 findingRisky.message: >-
   ${steps.db.name} は ${steps.db.status} です。このままでは ${vars.failoverTarget}（${steps.db.lagInWords.ja}、許容値 ${params.maxLagMillis} ms）へフェイルオーバーしません。${
-  "no-backup" in vars.risks ? "1 時間以内のバックアップがありません。" : ""}${"pending-change" in vars.risks ? "保留中の変更があります。" : ""}先にこれらを確認してください。${
+  "no-backup" in vars.risks ? "最新のバックアップが古すぎるか、バックアップがありません。" : ""}${"pending-change" in vars.risks ? "保留中の変更があります。" : ""}先にこれらを確認してください。${
   size(vars.risks) > 0 ? "許容する場合は despite=" + vars.risks.join(",") + " を付けて開始してください。" : ""}
 calm.status: 'アラームの状態: ${listed(result.states, "見つかりません")}'

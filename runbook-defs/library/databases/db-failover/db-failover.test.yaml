@@ -63,8 +63,8 @@ cases:
     responders: [ { at: failover, by: hanako, approve: true } ]
     expect:
       outcome: done
-      ran: [failover/promote]
-      inputs: { failover/promote: { params: { targetDBInstanceIdentifier: c } } }
+      ran: [promote]
+      inputs: { promote: { params: { targetDBInstanceIdentifier: c } } }
       states: { writable/postgres: done, calm: done }
   - name: a Multi-AZ instance reboots onto its standby, also if its events cannot be read
     params: { kind: instance, probeSchema: shop }
@@ -76,7 +76,7 @@ cases:
               secondaryAvailabilityZone: two, latestRestorableTime: now, endpoint: { address: db.example, port: 3306 } }
       moved: { dbInstances: [ { dbInstanceStatus: available, availabilityZone: two } ] }
     responders: [ { at: failover, by: hanako, approve: true } ]
-    expect: { outcome: done, ran: [failover/reboot], states: { writable/mysql: done } }
+    expect: { outcome: done, ran: [reboot], states: { writable/mysql: done } }
   - name: diagnose says that a cluster of RDS for MySQL chooses its writer
     mode: diagnose
     answers:
@@ -120,8 +120,8 @@ cases:
     answers: { promoted: { error: denied }, db-has-heir: { holds: true } }
     responders:
       - { at: failover, by: hanako, approve: true }
-      - { at: failover/promoted, by: taro, choose: undo, reason: unreadable }
-    expect: { outcome: failed, ran: [failover/promote], undone: [] }
+      - { at: promoted, by: taro, choose: undo, reason: unreadable }
+    expect: { outcome: failed, ran: [promote], undone: [] }
   - name: diagnose says how far another region is behind
     mode: diagnose
     params: { kind: global, region: us-west-2 }
@@ -179,7 +179,7 @@ cases:
           - { status: available, pendingModifiedValues: { engineVersion: "17.2" },
               dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] }
     responders: [ { at: failover, by: hanako, approve: true } ]
-    expect: { outcome: done, ran: [failover/promote] }
+    expect: { outcome: done, ran: [promote] }
   - name: a misspelled risk is refused
     params: { despite: [lag] }
     expect: { outcome: refused, ran: [], message: takes only unknown-lag }
@@ -192,11 +192,26 @@ cases:
         dbClusters:
           - { status: available, pendingModifiedValues: { engineVersion: "17.2" },
               dbClusterMembers: [ { dbInstanceIdentifier: a, isClusterWriter: true } ] }
-    expect: { outcome: done, ran: [], message: "no backup of the last hour. Check that first. To accept it, start with despite=unknown-lag,no-backup." }
+    expect: { outcome: done, ran: [], message: "too old, or there is none. Check that first. To accept it, start with despite=unknown-lag,no-backup." }
   - name: diagnose promises no failover to a reader that is too far behind
     mode: diagnose
     answers: { db/lag: { found: true, value: 5001 } }
     expect: { outcome: done, ran: [], message: It would NOT fail over to c }
+  - name: a cluster that is starting is refused
+    answers: { db/cluster: { dbClusters: [ { status: starting } ] } }
+    expect: { outcome: refused, ran: [], asked: [], message: is still starting }
+  - name: so is one whose writer is being created
+    answers:
+      db/members:
+        dbInstances:
+          - { dbInstanceIdentifier: a, dbInstanceStatus: creating }
+          - { dbInstanceIdentifier: b, dbInstanceStatus: available }
+    expect: { outcome: refused, ran: [], asked: [], message: is still creating }
+  - name: diagnose promises no failover of an instance that is being created
+    mode: diagnose
+    params: { kind: instance }
+    answers: { db/instance: { dbInstances: [ { dbInstanceStatus: creating, multiAZ: true, secondaryAvailabilityZone: two } ] } }
+    expect: { outcome: refused, ran: [], message: is still creating }
   - name: full storage is no reason to fail over
     answers: { db/cluster: { dbClusters: [ { status: storage-full } ] } }
     expect: { outcome: refused, ran: [], message: "the same problem" }

@@ -8,6 +8,11 @@ summary: >-
   allowDataLoss. For ElastiCache without cluster mode it promotes a replica: unreplicated writes are lost, and automatic failover is off
   during the change. MemoryDB fails over by itself, so the runbook only waits for that; it starts a MemoryDB failover only in a drill.
 symptoms: [database does not answer, writer hangs, database connections time out]
+# Changes: the writer, once. This file does so for a cluster or an instance; each other kind has a block of its own.
+# Asks:    once, before that change. The guard db-has-heir then checks again, and holds the run if the writer has changed, the
+#          replica is gone or too far behind, or there is a risk that "despite" does not accept.
+# Refuses: a database that is starting or being created; one whose replica would have the same problem; a member that only
+#          reads; a database without an available replica. It ends without a change if RDS is failing over already.
 target: account
 premise:                                  # checked again after approval; if false, the run ends
   - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
@@ -25,6 +30,8 @@ parameters:
   probeSchema: { type: string, default: "", description: The database in which to test a write on a cluster or instance; empty skips the test }
   probeHost: { type: string, optional: true, description: "The host that applications connect to, if it is a proxy" }
   probeLogin: { type: secret, default: "secret:env/DB_PROBE_LOGIN", description: User and password for that write }
+limits:
+  maxBackupAge: { from: db-has-heir }
 triggers:                                 # "start: propose" diagnoses, and a responder may then execute; no "start" only diagnoses
   - source: any                           # not replica lag: a replica that lags is the one not to promote
     when: >-
@@ -46,27 +53,37 @@ triggers:                                 # "start: propose" diagnoses, and a re
             kind: '${{"db": "instance", "cluster": "cluster", "replicationgroup": "elasticache"}[alert.labels.entity.split(":")[5]]}' }
 
 steps:                                    # a false assert undoes and ends the run; a false guard or a late "within" holds the run
+  # Other kinds. Blocks and guards get failoverTarget under its former name, since a team's replacement may know only that.
   - id: global
     title: Move the global database to another region after approval, and end the run
     when: params.kind == "global"
     run: db-region-switch
     with: { database: "${params.database}", allowDataLoss: "${params.allowDataLoss}", region: "${params.region}" }
-  - { id: cache, when: params.kind == "elasticache", run: db-cache-promote,    # needs approval, and ends the run
-      with: { group: "${params.database}", heir: "${params.failoverTarget}", maxLagMillis: "${params.maxLagMillis}",
-              lagMayBeUnknown: "${'unknown-lag' in params.despite}", region: "${params.region}" } }
-  - { id: memory, when: params.kind == "memorydb", run: db-memory-await,       # ends the run
-      with: { cluster: "${params.database}", region: "${params.region}" } }
+  - id: cache                             # needs approval, and ends the run
+    when: params.kind == "elasticache"
+    run: db-cache-promote
+    with: { group: "${params.database}", heir: "${params.failoverTarget}", maxLagMillis: "${params.maxLagMillis}",
+            lagMayBeUnknown: "${'unknown-lag' in params.despite}", region: "${params.region}" }
+  - id: memory                            # ends the run
+    when: params.kind == "memorydb"
+    run: db-memory-await
+    with: { cluster: "${params.database}", region: "${params.region}" }
 
-  # Diagnose. Blocks get failoverTarget under its former name, since a team's replacement of one may know only that.
+  # Diagnose.
   - id: despiteKnown
     assert: params.despite.all(word, word in ["unknown-lag", "no-backup", "pending-change"])
     message: '"despite" is "${params.despite.join(", ")}", but takes only unknown-lag, no-backup and pending-change.'
   - { id: around, run: preflight, with: { service: RDS } }
   - id: db
-    run: db-state
-    with: { database: "${params.database}", isCluster: "${params.kind == 'cluster'}", heir: "${params.failoverTarget}",
-            region: "${params.region}" }
-  - set: { failoverTarget: steps.db.heir, risks: "steps.db.risks.filter(risk, !(risk in params.despite))" }
+    action: aws.rds.database
+    with: { database: "${params.database}", isCluster: "${params.kind == 'cluster'}", failoverTarget: "${params.failoverTarget}",
+            maxBackupAge: "${limits.maxBackupAge}", region: "${params.region}" }
+  - set:
+      failoverTarget: steps.db.failoverTarget
+      risks: steps.db.risks.filter(risk, !(risk in params.despite))    # those that were not accepted
+      rdsChooses: steps.db.isCluster && steps.db.engine == "mysql"     # a cluster of RDS for MySQL takes no failover target
+      serving: '["available", "backing-up", "storage-optimization"]'
+      notUpYet: '[steps.db.status, steps.db.writerStatus].filter(status, status in ["starting", "creating"])'
   - id: events
     action: aws.call
     with: { service: rds, operation: DescribeEvents, limit: 1000, complete: true, region: "${params.region}",
@@ -79,6 +96,9 @@ steps:                                    # a false assert undoes and ends the r
   # Where a failover does not help.
   - when: steps.db.status in ["failing-over", "rebooting"]
     finish: { outcome: no-action, message: "${steps.db.name} is ${steps.db.status} already. Check again in five minutes." }
+  - id: up
+    assert: size(vars.notUpYet) == 0
+    message: ${steps.db.name} or its writer is still ${vars.notUpYet[0]}. A failover does not help; wait until it is available.
   - assert: '!steps.db.status.matches("storage-full|incompatible|inaccessible|stop")'
     message: ${steps.db.name} is ${steps.db.status}. A replica would have the same problem; fix that cause.
   - assert: params.database in [steps.db.name, steps.db.writer]
@@ -92,20 +112,22 @@ steps:                                    # a false assert undoes and ends the r
     finish:
       outcome: done
       message: >-
-        ${steps.db.name} is ${steps.db.status}. It would NOT fail over to ${vars.failoverTarget} in its current state. That replica is
-        ${steps.db.lagInWords.en}; the limit is ${params.maxLagMillis} ms.${"no-backup" in vars.risks ? " There is no backup of the last
-        hour." : ""}${ "pending-change" in vars.risks ? " A modification is pending." : ""} Check that first.${ size(vars.risks) > 0 ? " To
-        accept it, start with despite=" + vars.risks.join(",") + "." : ""}
+        ${steps.db.name} is ${steps.db.status}. It would NOT fail over to ${vars.failoverTarget} in its current state.
+        That replica is ${steps.db.lagInWords.en}; the limit is ${params.maxLagMillis} ms.${
+        "no-backup" in vars.risks ? " The latest backup is too old, or there is none." : ""}${
+        "pending-change" in vars.risks ? " A modification is pending." : ""} Check that first.${
+        size(vars.risks) > 0 ? " To accept it, start with despite=" + vars.risks.join(",") + "." : ""}
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
       message: >-
-        ${steps.db.name} (${steps.db.engine}) is ${steps.db.status}, and ${steps.db.writer} is the writer. It would fail over to
-        ${vars.failoverTarget}, which is ${steps.db.lagInWords.en}. Last event: ${listed(steps.events.last.orValue("could not be read"),
-        "none in two hours")}. Open issues of AWS: ${listed(steps.around.awsIssues, "none known")}. Check slow queries and long
-        transactions first: load follows the writer.${ steps.db.isCluster && steps.db.engine == "mysql" ? " RDS for MySQL chooses by itself, and may take another
-        reader." : ""}
+        ${steps.db.name} (${steps.db.engine}) is ${steps.db.status}, and ${steps.db.writer} is the writer.
+        It would fail over to ${vars.failoverTarget}, which is ${steps.db.lagInWords.en}.
+        Last event: ${listed(steps.events.last.orValue("could not be read"), "none in two hours")}.
+        Open issues of AWS: ${listed(steps.around.awsIssues, "none known")}.
+        Check slow queries and long transactions first: load follows the writer.${
+        vars.rdsChooses ? " RDS for MySQL chooses by itself, and may take another reader." : ""}
 
   # Change. If the answer of RDS is lost, Tasuki itself holds the run and asks whether it happened, so it never fails over twice.
   - id: failover
@@ -113,17 +135,55 @@ steps:                                    # a false assert undoes and ends the r
     gate: >-
       Fail ${steps.db.name} over from ${steps.db.writer} to ${vars.failoverTarget} (${steps.db.lagInWords.en})?
       All connections break, and open transactions are rolled back. Risks accepted: ${listed(params.despite, "none")}.${
-      !steps.db.isCluster ? " The instance is rebooted, which also applies parameters that wait for a reboot."
-      : steps.db.engine == "mysql" ? " RDS for MySQL chooses by itself, and may take another reader, whose lag was not read." : ""}
+      steps.db.isCluster ? "" : " The instance is rebooted, which also applies parameters that wait for a reboot."}${
+      vars.rdsChooses ? " RDS for MySQL chooses by itself, and may take another reader, whose lag was not read." : ""}
     lock: database/${steps.db.name}
-    guards:                               # same writer, little lag, a backup, no modification pending
+    guards:
       - db-has-heir: { database: "${steps.db.name}", isCluster: "${steps.db.isCluster}", writer: "${steps.db.writer}",
                        heir: "${vars.failoverTarget}", maxLagMillis: "${params.maxLagMillis}", region: "${params.region}",
                        despite: "${params.despite}" }
-    run: db-promote
-    with: { database: "${steps.db.name}", isCluster: "${steps.db.isCluster}", writer: "${steps.db.writer}",
-            heir: '${steps.db.engine == "mysql" ? "" : vars.failoverTarget}',    # a cluster of RDS for MySQL chooses by itself
-            steady: "${params.steady}", region: "${params.region}" }
+    steps:
+      - when: steps.db.isCluster
+        steps:
+          - id: promote
+            title: Fail over the cluster ${steps.db.name}
+            action: aws.call
+            with: { service: rds, operation: FailoverDBCluster, region: "${params.region}",
+                    params: { dbClusterIdentifier: "${steps.db.name}",
+                              targetDBInstanceIdentifier: "${vars.rdsChooses ? optional.none() : optional.of(vars.failoverTarget)}" } }
+            undo: { none: "Failing back causes another outage, so it is a separate run." }
+          - id: promoted
+            title: Another member is the writer, and ${steps.db.writer} is a reader
+            action: aws.call
+            with: { service: rds, operation: DescribeDBClusters, region: "${params.region}",
+                    params: { dbClusterIdentifier: "${steps.db.name}" } }
+            keep:
+              status: result.dbClusters[0].status
+              writers: result.dbClusters[0].dbClusterMembers.filter(m, m.isClusterWriter).map(m, m.dbInstanceIdentifier)
+              readers: result.dbClusters[0].dbClusterMembers.filter(m, !m.isClusterWriter).map(m, m.dbInstanceIdentifier)
+            until: result.status in vars.serving && size(result.writers) > 0 && steps.db.writer in result.readers
+            status: 'the cluster is ${result.status}; writer: ${listed(result.writers, "none")}'
+            every: 10s
+            stable: ${params.steady}
+            within: 30m
+      - when: "!steps.db.isCluster"
+        steps:
+          - id: reboot
+            title: Reboot ${steps.db.name} onto its standby
+            action: aws.call
+            with: { service: rds, operation: RebootDBInstance, region: "${params.region}",
+                    params: { dbInstanceIdentifier: "${steps.db.name}", forceFailover: true } }
+            undo: { none: "Failing back causes another outage, so it is a separate run." }
+          - id: moved                     # RDS shows the new zone some minutes late
+            title: ${steps.db.name} is available outside ${steps.db.writer}
+            action: aws.call
+            with: { service: rds, operation: DescribeDBInstances, region: "${params.region}",
+                    params: { dbInstanceIdentifier: "${steps.db.name}" } }
+            keep: { status: "result.dbInstances[0].dbInstanceStatus", zone: "result.dbInstances[0].availabilityZone" }
+            until: result.status in vars.serving && result.zone != steps.db.writer
+            status: the instance is ${result.status} in ${result.zone}
+            stable: ${params.steady}
+            within: 30m
 
   # Verify.
   - id: writable
@@ -143,4 +203,6 @@ steps:                                    # a false assert undoes and ends the r
     within: 20m
   - finish:
       outcome: done
-      message: '${steps.db.name} has failed over.${params.probeSchema == "" ? " No write was tested." : ""} Restart clients that still write to ${steps.db.writer}.'
+      message: >-
+        ${steps.db.name} has failed over.${params.probeSchema == "" ? " No write was tested." : ""}
+        Restart clients that still write to ${steps.db.writer}.

@@ -19,4 +19,4 @@ force.gate: 未反映の書き込み（遅延 ${listed(steps.behind.millis, "不
 force.undo: 未反映の書き込みは失われます。
 switched.evidence: 切り替え後のメンバー
 finish-1.message: ${steps.regions.failoverTarget} がライターになりました。リージョンのエンドポイントを使うクライアントは接続先を変更してください。書き込みはテストしていません。
-switched.status: 'データベースの状態: ${listed(result.globalClusters.map(g, g.status), "-")}。ライター: ${listed(flatten(result.globalClusters.map(g, g.globalClusterMembers)).filter(m, m.isWriter).map(m, m.dbClusterArn), "なし")}'
+switched.status: 'データベースの状態: ${listed(result.states, "-")}。ライター: ${listed(result.writers, "なし")}'

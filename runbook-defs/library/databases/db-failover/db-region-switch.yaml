@@ -1,6 +1,7 @@
 block: db-region-switch
 title: Move the writer of an Aurora global database to another region
 summary: After approval, switches regions and ends the run. Give the region that takes over, since the other one may be down.
+# Refuses: a database that is switching already, or has no secondary cluster in that region.
 parameters:
   database: { type: name, description: The global cluster }
   allowDataLoss: { type: bool, description: Do not wait for the old primary }
@@ -64,12 +65,11 @@ steps:
         with: { service: rds, operation: DescribeGlobalClusters, region: "${params.region}",
                 params: { globalClusterIdentifier: "${params.database}" } }
         evidence: The members after the switch
-        until: >-
-          result.globalClusters.exists(g, g.status == "available"
-          && g.globalClusterMembers.exists(m, m.isWriter && m.dbClusterArn == steps.regions.failoverTarget))
-        status: >-
-          the database is ${listed(result.globalClusters.map(g, g.status), "-")}; writer: ${listed(flatten(result.globalClusters.map(g,
-          g.globalClusterMembers)).filter(m, m.isWriter).map(m, m.dbClusterArn), "none")}
+        keep:
+          states: result.globalClusters.map(g, g.status)
+          writers: flatten(result.globalClusters.map(g, g.globalClusterMembers)).filter(m, m.isWriter).map(m, m.dbClusterArn)
+        until: result.states == ["available"] && steps.regions.failoverTarget in result.writers
+        status: 'the database is ${listed(result.states, "-")}; writer: ${listed(result.writers, "none")}'
         within: 30m
   - finish:
       outcome: done

@@ -67,8 +67,8 @@ final class ReplacedFilesTest {
 
   @Test
   void aRunbookWithTheIdOfAShippedBlockGetsTheWarningToo() {
-    assertThat(warning("runbook: db-promote" + RUNBOOK + STEPS))
-        .contains("the shipped block \"db-promote\"", "db-failover");
+    assertThat(warning("runbook: db-region-switch" + RUNBOOK + STEPS))
+        .contains("the shipped block \"db-region-switch\"", "db-failover");
   }
 
   @Test
@@ -80,10 +80,10 @@ final class ReplacedFilesTest {
   @Test
   void thereIsNoWarningIfTheFileSaysSoOrReplacesNoBlockOrGuard() {
     assertThat(check("guard: nodes-mostly-ready" + MEANT + STEPS)).isEmpty();
-    assertThat(check("block: db-promote" + MEANT + STEPS)).isEmpty();
+    assertThat(check("block: db-region-switch" + MEANT + STEPS)).isEmpty();
     assertThat(check("runbook: node-replace" + RUNBOOK + STEPS)).isEmpty();
     assertThat(check("runbook: node-replace" + MEANT + RUNBOOK + STEPS)).isEmpty();
-    assertThat(check("guard: db-promote" + STEPS)).isEmpty();
+    assertThat(check("guard: db-region-switch" + STEPS)).isEmpty();
   }
 
   @Test
@@ -96,7 +96,7 @@ final class ReplacedFilesTest {
   void replacingWhatIsNotShippedGetsAWarning() {
     assertThat(warning("guard: nodes-mostly-redy" + MEANT + STEPS))
         .isEqualTo("there is no shipped guard \"nodes-mostly-redy\" to replace");
-    assertThat(warning("guard: db-promote" + MEANT + STEPS))
+    assertThat(warning("guard: db-region-switch" + MEANT + STEPS))
         .startsWith("there is no shipped guard");
   }
 
@@ -126,7 +126,8 @@ final class ReplacedFilesTest {
             .orElseThrow()
             .content()
             .replace(" formerly: heir,", "")
-            .replace("failoverTarget", "heir");
+            .replace("params.failoverTarget", "params.heir")
+            .replace("  failoverTarget: {", "  heir: {");
 
     assertThat(load(earlier, "[db-failover]").runbooks()).containsOnlyKeys("db-failover");
   }

@@ -1,6 +1,7 @@
 block: db-promote
 title: Fail a database over once, and wait for the new writer
 summary: The caller provides the gate, the lock and the guard db-has-heir.
+# No shipped runbook runs this block any more. It stays for the runbooks of teams.
 parameters:
   database: { type: name, description: Its identifier }
   isCluster: { type: bool, description: The identifier is that of a cluster }
@@ -27,13 +28,12 @@ steps:
         action: aws.call
         with: { service: rds, operation: DescribeDBClusters, region: "${params.region}",
                 params: { dbClusterIdentifier: "${params.database}" } }
-        keep: { status: "result.dbClusters[0].status", members: "result.dbClusters[0].dbClusterMembers" }
-        until: >-
-          result.status in ["available", "backing-up", "storage-optimization"] && result.members.exists(m, m.isClusterWriter)
-          && result.members.exists(m, !m.isClusterWriter && m.dbInstanceIdentifier == params.writer)
-        status: >-
-          the cluster is ${result.status}; writer: ${listed(result.members.filter(m, m.isClusterWriter).map(m, m.dbInstanceIdentifier),
-          "none")}
+        keep:
+          status: result.dbClusters[0].status
+          writers: result.dbClusters[0].dbClusterMembers.filter(m, m.isClusterWriter).map(m, m.dbInstanceIdentifier)
+          readers: result.dbClusters[0].dbClusterMembers.filter(m, !m.isClusterWriter).map(m, m.dbInstanceIdentifier)
+        until: result.status in ["available", "backing-up", "storage-optimization"] && size(result.writers) > 0 && params.writer in result.readers
+        status: 'the cluster is ${result.status}; writer: ${listed(result.writers, "none")}'
         every: 10s
         stable: ${params.steady}
         within: 30m

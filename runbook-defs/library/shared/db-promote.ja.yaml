@@ -13,5 +13,5 @@ promoted.title: 別のメンバーがライター、${params.writer} がリー�
 reboot.title: ${params.database} をフェイルオーバー付きで再起動
 reboot.undo: フェイルバックも停止を伴うため、別の実行で行います。
 moved.title: ${params.database} が ${params.writer} 以外で available になるまで確認
-promoted.status: 'クラスターの状態: ${result.status}。ライター: ${listed(result.members.filter(m, m.isClusterWriter).map(m, m.dbInstanceIdentifier), "なし")}'
+promoted.status: 'クラスターの状態: ${result.status}。ライター: ${listed(result.writers, "なし")}'
 moved.status: 'インスタンスの状態: ${result.status}（${result.zone}）'
