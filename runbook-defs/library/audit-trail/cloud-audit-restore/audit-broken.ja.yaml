@@ -1,8 +1,8 @@
 texts: ja
 title: 証跡かレコーダーに異常が残っています
-parameters.trail: audit-state と同じ
-parameters.recorder: audit-state と同じ
-parameters.bucket: audit-state と同じ
-parameters.baseline: audit-state と同じ
+parameters.trail: 証跡の名前または ARN。空なら対象外
+parameters.recorder: レコーダー名。* なら名前を問わない。空なら対象外
+parameters.bucket: 証跡の正しい配信先。空なら問わない
+parameters.baseline: 検証・全リージョン・管理イベントを必須とする
 parameters.region: リージョン。空なら対象のリージョン
 assert-1.message: 記録は再開されています。誰が止めたかは引き続き調査してください。

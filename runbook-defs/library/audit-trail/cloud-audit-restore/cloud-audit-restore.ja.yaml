@@ -40,11 +40,24 @@ restore.gate: >-
   配信先バケット（${listed(vars.bucket, "なし")}）が自組織のものか確認してください。
   削除された証跡や配信チャネルを再作成しても、KMS キー・プレフィックス・トピック・データイベントは戻りません。
   記録上の直近の変更: ${vars.actor.ja}。
+create.title: 証跡を再作成（以前のプレフィックス・KMS キー・データイベントは含まない）
+create.undo: 再開した記録は止めません。
+correct.title: 証跡の設定を修正
+correct.undo: 記録の範囲は狭めません。
+start.title: 証跡の記録を開始
+start.undo: 再開した記録は止めません。
 select.title: 既存の設定に管理イベントの記録を追加
 select.undo: 記録の範囲は狭めません。
+channel.title: バケット ${params.configBucket} への配信チャネルを再作成
+channel.undo: 再開した記録は止めません。
+record.title: レコーダーを開始
+record.undo: 再開した記録は止めません。
 finish-3.message: >-
   記録を再開しました。
   欠落期間は ${vars.since} から ${vars.restored} として扱ってください。
   保全した変更の件数: ${steps.gap.count.orValue("なし（CloudTrail を参照できません）")}。
   他のリージョンの分は 90 日以内にエクスポートしてください。
   配信先バケット: ${listed(vars.bucket, "なし")}。
+words:
+  "Auditing in {0} was interrupted. Last recorded change: {1}. Unless it was agreed, run compromised-identity-contain.":
+    "{0} の監査記録が中断されました。記録上の直近の変更：{1}。予定外なら compromised-identity-contain を実行してください。"

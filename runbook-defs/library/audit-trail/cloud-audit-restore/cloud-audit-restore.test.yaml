@@ -19,15 +19,19 @@ cases:
   - name: a stopped trail is started, and responders hear who stopped it
     params: { pager: security }
     responders: [ { at: restore, by: hanako, approve: true } ]
-    expect: { outcome: done, ran: [repair/start, tell/say, tell/page], message: "saved from it: 2" }
+    expect: { outcome: done, ran: [start, tell/say, tell/page], message: "saved from it: 2" }
   - name: a deleted trail is recreated
     params: { trail: "arn:aws:cloudtrail:us-east-1:111122223333:trail/main", bucket: logs }
     answers: { settings: { error: not-found } }
     responders: [ { at: restore, by: hanako, approve: true } ]
     expect:
       outcome: done
-      ran: [repair/create, repair/start, tell/say]
-      inputs: { repair/create: { params: { name: main, s3BucketName: logs } } }
+      ran: [create, start, tell/say]
+      inputs: { create: { params: { name: main, s3BucketName: logs } } }
+  - name: a trail that cannot be read is not taken for deleted
+    params: { bucket: logs }
+    answers: { settings: { error: denied } }
+    expect: { outcome: handed-over, ran: [], message: the trail cannot be read }
   - name: its bucket is not guessed
     answers: { settings: { error: not-found } }
     expect: { outcome: handed-over, ran: [], message: the trail is deleted }
@@ -40,9 +44,9 @@ cases:
     responders: [ { at: restore, by: hanako, approve: true } ]
     expect:
       outcome: done
-      ran: [repair/correct, select, tell/say]
+      ran: [correct, select, tell/say]
       inputs:
-        repair/correct: { params: { s3BucketName: logs, enableLogFileValidation: true, isMultiRegionTrail: true } }
+        correct: { params: { s3BucketName: logs, enableLogFileValidation: true, isMultiRegionTrail: true } }
         select:
           params:
             advancedEventSelectors:
@@ -57,10 +61,10 @@ cases:
     responders: [ { at: restore, by: hanako, approve: true } ]
     expect:
       outcome: done
-      ran: [config/channel, config/record, tell/say]
+      ran: [channel, record, tell/say]
       inputs:
-        config/channel: { params: { deliveryChannel: { s3BucketName: config-logs } } }
-        config/record: { params: { configurationRecorderName: baseline } }
+        channel: { params: { deliveryChannel: { s3BucketName: config-logs } } }
+        record: { params: { configurationRecorderName: baseline } }
   - name: the bucket of a channel is not guessed
     params: { trail: "", recorder: default }
     answers: { recorders: { configurationRecordersStatus: [ { name: default } ] }, channels: {} }

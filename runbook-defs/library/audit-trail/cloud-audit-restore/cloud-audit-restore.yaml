@@ -8,6 +8,10 @@ summary: >-
   must contain the identity, restore bucket and key policies, and recreate a recorder yourself: those permissions would let Tasuki open
   any bucket or pass a role.
 symptoms: [CloudTrail was stopped, trail was deleted, audit logs do not arrive, AWS Config does not record]
+# Changes: only what is at fault, under "act": the trail, its settings and selectors, the delivery channel, the recorder.
+# Asks:    once, for all of them. It asks again if the trail delivers to another bucket by the time it is started.
+# Refuses: a start without "trail" and "recorder". It hands over, with no change, if the trail cannot be read, the recorder is
+#          deleted, only the delivery fails, or it would have to guess a bucket.
 target: account
 max-duration: 3h                          # waits, holds and waiting for responders do not count
 premise:                                  # checked again after approval; if false, the run ends
@@ -58,7 +62,7 @@ preflight:
   - assert: params.trail != "" || params.recorder != ""
     message: Specify "trail" or "recorder". "aws cloudtrail list-trails" lists the trails.
   - id: audit
-    run: audit-state
+    action: aws.audit.recording
     with: { trail: "${params.trail}", recorder: "${params.recorder}", bucket: "${params.bucket}",
             baseline: "${params.baseline}", region: "${params.region}" }
   - id: changes
@@ -67,22 +71,24 @@ preflight:
 
 decide:
   - set:
-      faults: steps.audit.faults.join(", ")
+      faults: steps.audit.faults
       bucket: listed(params.bucket, steps.audit.bucket)
-      actor: 'params.actor.optMap(who, {"en": who, "ja": who}).orValue(steps.changes.inWords)'
+      actor: translated(params.actor.orValue(steps.changes.inWords.en))
       since: params.since.orValue(sort(steps.audit.stops)[?0].orValue(run.started - duration("24h")))
+  - set:
+      cannotFix: '"trail-unreadable" in vars.faults || "recorder-deleted" in vars.faults || vars.faults == ["delivery-fails"]'
+      needsBucket: '"trail-deleted" in vars.faults && params.bucket == ""'
+      needsConfigBucket: '"channel-deleted" in vars.faults && params.configBucket == ""'
   - id: uncompared                        # no alert says which bucket is the right one
-    when: vars.faults == "" && params.trail != "" && params.bucket == ""
+    when: size(vars.faults) == 0 && params.trail != "" && params.bucket == ""
     finish:
       outcome: handed-over
       message: >-
         The trail delivers to ${steps.audit.bucket}, and Tasuki cannot tell whether that bucket is yours. If it is not,
         start again with "bucket". Last recorded change: ${vars.actor.en}.
-  - when: vars.faults == ""
+  - when: size(vars.faults) == 0
     finish: { outcome: no-action, message: "Recording works. Last recorded change: ${vars.actor.en}." }
-  - when: >-
-      steps.audit.faults.exists(f, f in ["trail-unreadable", "recorder-deleted"]) || vars.faults == "delivery-fails"
-      || "trail-deleted" in steps.audit.faults && params.bucket == "" || "channel-deleted" in steps.audit.faults && params.configBucket == ""
+  - when: vars.cannotFix || vars.needsBucket || vars.needsConfigBucket
     finish:
       outcome: handed-over
       message: >-
@@ -115,28 +121,61 @@ act:
       Last recorded change: ${vars.actor.en}.
     lock: audit-recording
     steps:
-      - id: repair
-        run: trail-repair
-        with: { trail: "${params.trail}", faults: "${steps.audit.faults}", bucket: "${params.bucket}",
-                region: "${params.region}" }
+      - id: create
+        title: Recreate the trail, without its former prefix, KMS key and data events
+        when: '"trail-deleted" in vars.faults'
+        action: aws.call
+        with: { service: cloudtrail, operation: CreateTrail, region: "${params.region}",
+                params: { name: '${params.trail.substring(params.trail.lastIndexOf("/") + 1)}', s3BucketName: "${params.bucket}",
+                          isMultiRegionTrail: true, includeGlobalServiceEvents: true, enableLogFileValidation: true } }
+        undo: { none: Recording is never turned off again. }
+      - id: correct
+        title: Correct the settings of the trail
+        when: vars.faults.exists(f, f in ["wrong-bucket", "no-validation", "one-region"])
+        action: aws.call
+        with:
+          service: cloudtrail
+          operation: UpdateTrail
+          region: ${params.region}
+          params:                         # a value that is empty or false is left out, and so stays as it is
+            name: ${params.trail}
+            s3BucketName: ${optional.ofNonZeroValue(params.bucket)}
+            enableLogFileValidation: ${optional.ofNonZeroValue("no-validation" in vars.faults)}
+            isMultiRegionTrail: ${optional.ofNonZeroValue("one-region" in vars.faults)}
+            includeGlobalServiceEvents: ${optional.ofNonZeroValue("one-region" in vars.faults)}
+        undo: { none: Recording is never reduced again. }
+      - id: start
+        title: Start the trail
+        when: vars.faults.exists(f, f in ["trail-deleted", "trail-stopped"])
+        action: aws.call
+        with: { service: cloudtrail, operation: StartLogging, region: "${params.region}", params: { name: "${params.trail}" } }
+        undo: { none: Recording is never turned off again. }
       - id: select
         title: Record management events, beside what is selected
-        when: '"no-management-events" in steps.audit.faults'
+        when: '"no-management-events" in vars.faults'
         action: aws.call
-        with: { service: cloudtrail, operation: PutEventSelectors, region: "${params.region}",
-                params: "${steps.audit.selectors}" }
+        with: { service: cloudtrail, operation: PutEventSelectors, region: "${params.region}", params: "${steps.audit.selectors}" }
         undo: { none: Recording is never reduced again. }
-      - id: config
-        run: recorder-repair
-        with: { recorder: "${steps.audit.recorder}", faults: "${steps.audit.faults}", bucket: "${params.configBucket}", region: "${params.region}" }
-  - set: { restored: now }
-  - id: tell
-    run: say-and-page
-    with:
-      text: "Auditing in ${target.name} was interrupted. Last recorded change: ${vars.actor.en}.
-        Unless it was agreed, run compromised-identity-contain."
-      ja: ${target.name} の監査記録が中断されました。記録上の直近の変更：${vars.actor.ja}。予定外なら compromised-identity-contain を実行してください。
-      pager: ${params.pager}
+      - id: channel                       # before the recorder, which does not start without one
+        title: Recreate the delivery channel for the bucket ${params.configBucket}
+        when: '"channel-deleted" in vars.faults'
+        action: aws.call
+        with: { service: config, operation: PutDeliveryChannel, region: "${params.region}",
+                params: { deliveryChannel: { name: default, s3BucketName: "${params.configBucket}" } } }
+        undo: { none: Recording is never turned off again. }
+      - id: record
+        title: Start the recorder
+        when: '"recorder-stopped" in vars.faults'
+        action: aws.call
+        with: { service: config, operation: StartConfigurationRecorder, region: "${params.region}",
+                params: { configurationRecorderName: "${steps.audit.recorder}" } }
+        undo: { none: Recording is never turned off again. }
+  - set:
+      restored: now
+      notice: >-
+        translated(fill("Auditing in {0} was interrupted. Last recorded change: {1}. Unless it was agreed, run compromised-identity-contain.",
+        target.name, vars.actor.en))
+  - { id: tell, run: say-and-page, with: { text: "${vars.notice.en}", ja: "${vars.notice.ja}", pager: "${params.pager}" } }
 
 verify:
   - id: delivers

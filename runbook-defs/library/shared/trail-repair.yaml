@@ -1,5 +1,6 @@
 block: trail-repair
 title: Recreate or correct a trail, and start it
+# No shipped runbook runs this block any more. It stays for the runbooks of teams.
 parameters:
   trail: { type: string, description: Name or ARN }
   faults: { type: list, of: string, description: "The faults, as audit-state reports them" }

@@ -1,5 +1,6 @@
 block: recorder-repair
 title: Recreate the AWS Config delivery channel and start the recorder
+# No shipped runbook runs this block any more. It stays for the runbooks of teams.
 parameters:
   recorder: { type: string, description: Its name }
   faults: { type: list, of: string, description: "The faults, as audit-state reports them" }
