@@ -7,8 +7,7 @@ parameters:
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: drift
-    run: network-drift
-    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}",
-            region: "${params.region}" }
+    action: aws.ec2.rule-drift
+    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}", region: "${params.region}" }
   - assert: size(steps.drift.lost + steps.drift.denials) > 0 || !steps.drift.recorded
     message: ${params.resource} has its rules back.

@@ -13,14 +13,15 @@ symptoms.2: セキュリティグループのルールが消えた
 symptoms.3: ルートがない
 symptoms.4: ネットワーク ACL で遮断される
 parameters.resource: グループ・ACL・ルートテーブルの ID
-parameters.goodAt: 通信できていた時刻（7 日以内）
+parameters.goodAt: 通信できていた最近の時刻
 parameters.only: この文字列（ポートなど）を含むルールに限定
 parameters.region: リージョン。空なら対象のリージョン
 parameters.port: 最後の確認に使う TCP ポート
 parameters.host: 最後にワーカーから接続を確認するホスト
 parameters.between: Reachability Analyzer で確認する送信元と宛先（インスタンスまたは ENI）
+limits.maxAge: 復元する状態として許容する古さ
 limits.maxRules: 1 回の実行で復元するルール数の上限
-assert-1.message: ${params.goodAt} は過去 7 日以内ではありません。
+assert-1.message: ${params.goodAt} は過去 ${limits.maxAge} 以内ではありません。
 assert-2.message: between には送信元と宛先の両方を指定してください。
 assert-3.message: >-
   AWS Config を参照できないか、${params.goodAt} 時点の ${params.resource} の記録がありません。

@@ -143,7 +143,7 @@ cases:
     expect: { ran: [each.0/permission/inbound], undone: [each.0/permission/inbound] }
   - name: a state of more than seven days ago is not restored
     params: { goodAt: "2025-12-29T08:00:00Z" }
-    expect: { outcome: refused, ran: [], message: "not within the last seven days" }
+    expect: { outcome: refused, ran: [], message: "not within the last 7d" }
   - name: more than ten rules are too many for one run
     answers:
       past:

@@ -9,6 +9,10 @@ summary: >-
   it ends with a paid Reachability Analyzer analysis, without approval. You must find the resource that blocks the path
   yourself. For NetworkPolicies, use network-policy-restore.
 symptoms: [connections time out after a change, security group rule was removed, route is missing, network ACL blocks traffic]
+# Changes: single rules of that one resource, by the block for its kind. It removes nothing but new deny entries of an ACL.
+# Asks:    before each rule.
+# Refuses: a "goodAt" older than maxAge; a resource without a record in AWS Config; more than maxRules rules; a security group
+#          rule that opens another port than TCP 80 or 443 to the internet. It ends without a change if no rule is lost.
 target: account
 max-duration: 45m                         # waits, holds and waiting for responders do not count
 lock: network/${params.resource}
@@ -17,7 +21,7 @@ premise:                                  # checked again after approval; if fal
                        region: "${params.region}" }
 parameters:
   resource: { type: string, pattern: "(sg|acl|rtb)-[0-9a-f]{8,17}", description: "The group, ACL or route table" }
-  goodAt: { type: timestamp, description: A time in the last seven days at which the path worked }
+  goodAt: { type: timestamp, description: A recent time at which the path worked }
   only: { type: string, default: "", max: 100, description: Only rules that contain this text such as a port }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
   port: { type: int, default: 443, min: 1, max: 65535, description: The TCP port for the two checks at the end }
@@ -25,6 +29,7 @@ parameters:
   between: { type: list, of: string, default: [], max: 2,
              description: Source and destination (instances or interfaces) for Reachability Analyzer }
 limits:
+  maxAge: { type: duration, default: 7d, min: 1h, max: 90d, description: How old the state that it restores may be }
   maxRules: { type: int, default: 10, min: 1, max: 30, description: The most rules that one run restores }
 triggers:
   - source: eventbridge                   # not calls that failed, nor Tasuki's own
@@ -36,23 +41,24 @@ triggers:
     target: ${alert.account}
     with:
       resource: >-
-        ${[alert.detail.requestParameters].map(p, p.?groupId.or(p.?routeTableId).or(p.?networkAclId)
-        .or(p.?ModifySecurityGroupRulesRequest.?GroupId).orValue(""))[0]}
+        ${cel.bind(call, alert.detail.requestParameters,
+        call.?groupId.or(call.?routeTableId).or(call.?networkAclId).or(call.?ModifySecurityGroupRulesRequest.?GroupId).orValue(""))}
       goodAt: ${timestamp(string(alert.detail.eventTime)) - duration("1m")}
       region: ${alert.region}
     start: propose
 
 preflight:
-  - assert: params.goodAt <= run.started && params.goodAt >= run.started - duration("168h")
-    message: ${params.goodAt} is not within the last seven days.
+  - assert: params.goodAt <= run.started && params.goodAt >= run.started - limits.maxAge
+    message: ${params.goodAt} is not within the last ${limits.maxAge}.
   - assert: size(params.between) != 1
     message: Set "between" to both a source and a destination.
+  # Each rule is one line. Group: in|out PROTOCOL FROM-PORT TO-PORT PEER. Route: DESTINATION TARGET.
+  # ACL: in|out NUMBER allow|deny PROTOCOL FROM-PORT TO-PORT NETWORK.
   - id: drift
-    run: network-drift
-    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}",
-            region: "${params.region}" }
+    action: aws.ec2.rule-drift
+    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}", region: "${params.region}" }
   - { id: changes, run: recent-changes,
-      with: { resource: "${params.resource}", window: 7d, region: "${params.region}" } }
+      with: { resource: "${params.resource}", window: "${limits.maxAge}", region: "${params.region}" } }
 
 decide:
   - assert: steps.drift.recorded
@@ -61,9 +67,9 @@ decide:
       CloudTrail; its last change: ${steps.changes.inWords.en}.
   - set:
       rules: steps.drift.lost + steps.drift.denials    # adding comes before removing
-      wideOpen: >-                        # an ACL has no state, and needs such entries for answers
-        steps.drift.lost.filter(r, params.resource.startsWith("sg-") && r.matches("^in .*/[0-6]$")
-        && !r.matches("^in tcp (80 80|443 443) "))
+      fromInternet: >-                    # networks of /6 or wider; an ACL has no state, and needs such entries for answers
+        params.resource.startsWith("sg-") ? steps.drift.lost.filter(rule, rule.matches("^in .*/[0-6]$")) : []
+  - set: { wideOpen: 'vars.fromInternet.filter(rule, !rule.matches("^in tcp (80 80|443 443) "))' }
   - when: size(vars.rules) == 0
     finish:
       outcome: no-action
@@ -121,9 +127,8 @@ act:
 verify:
   - wait: 5s                              # EC2 shows a change a moment late
   - id: after
-    run: network-drift
-    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}",
-            region: "${params.region}" }
+    action: aws.ec2.rule-drift
+    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}", region: "${params.region}" }
   - id: restored
     assert: steps.drift.lost.all(r, r in steps.after.present) && !steps.drift.denials.exists(r, r in steps.after.present)
     message: ${params.resource} still differs. Look for an automation that changes it back.
@@ -146,5 +151,5 @@ verify:
   - finish:
       outcome: done
       message: >-
-        ${params.resource} has its rules back.${!params.host.hasValue() ? " No connection was tested." : ""} If code manages it, fix the code, or its next run removes them again.
-        Restart clients that still hang on dead connections.
+        ${params.resource} has its rules back.${!params.host.hasValue() ? " No connection was tested." : ""}
+        If code manages it, fix the code, or its next run removes them again. Restart clients that still hang on dead connections.

@@ -2,52 +2,40 @@ block: route-restore
 title: Restore a route after approval
 parameters:
   table: { type: string, description: The route table }
-  rule: { type: string, description: A line of network-drift }
+  rule: { type: string, description: A line of aws.ec2.rule-drift }
   present: { type: list, of: string, max: 1000, description: The lines that the table has now }
   change: { type: string, description: Who changed it last; approvers see it }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
-  - set:
-      to: params.rule.split(" ")[0]
-      keys: >-
-        {"igw": "gatewayId", "vgw": "gatewayId", "vpce": "vpcEndpointId", "nat": "natGatewayId", "tgw": "transitGatewayId",
-        "pcx": "vpcPeeringConnectionId", "eni": "networkInterfaceId", "eigw": "egressOnlyInternetGatewayId",
-        "lgw": "localGatewayId", "cagw": "carrierGatewayId"}
-  - set:
-      endpoint: 'params.rule.matches("^pl-.* vpce-") ? params.rule.split(" ")[1] : ""'    # a gateway endpoint makes its own route
-      other: params.present.filter(r, r.startsWith(vars.to + " "))
-      toKey: >-
-        "destination" + (vars.to.startsWith("pl-") ? "PrefixListId" : vars.to.contains(":") ? "Ipv6CidrBlock" : "CidrBlock")
-  - set:                                  # the route as it was, then the one in its place
-      routes: >-
-        ([params.rule] + vars.other).map(r, r.split(" ")[1]).map(via, dyn({"routeTableId": params.table,
-        vars.toKey: vars.to, vars.keys[?via.split("-")[0]].orValue("coreNetworkArn"): via}))
-      place: 'dyn({"routeTableId": params.table, vars.toKey: vars.to})'
+  - id: fix
+    action: aws.ec2.rule-fix
+    with: { resource: "${params.table}", rule: "${params.rule}", present: "${params.present}" }
+  - set: { endpoint: 'params.rule.split(" ")[1]' }    # if the route is that of a gateway endpoint, which makes it itself
   - id: create
     title: Add the route ${params.rule}
-    when: size(vars.other) == 0 && vars.endpoint == ""
+    when: steps.fix.operation == "CreateRoute"
     gate: 'Add "${params.rule}" for all subnets of ${params.table}? Last change: ${params.change}.'
     action: aws.call
-    with: { service: ec2, operation: CreateRoute, region: "${params.region}", params: "${vars.routes[0]}" }
+    with: { service: ec2, operation: CreateRoute, region: "${params.region}", params: "${steps.fix.request}" }
     undo:
       - id: takeOut
         title: Remove the restored route
         action: aws.call
-        with: { service: ec2, operation: DeleteRoute, region: "${params.region}", params: "${vars.place}" }
+        with: { service: ec2, operation: DeleteRoute, region: "${params.region}", params: "${steps.fix.undo}" }
   - id: replace
     title: Set the route ${params.rule}
-    when: size(vars.other) > 0 && vars.endpoint == ""
-    gate: 'Replace "${vars.other[0]}" by "${params.rule}" in ${params.table}? Last change: ${params.change}.'
+    when: steps.fix.operation == "ReplaceRoute"
+    gate: 'Replace "${steps.fix.replaces}" by "${params.rule}" in ${params.table}? Last change: ${params.change}.'
     action: aws.call
-    with: { service: ec2, operation: ReplaceRoute, region: "${params.region}", params: "${vars.routes[0]}" }
+    with: { service: ec2, operation: ReplaceRoute, region: "${params.region}", params: "${steps.fix.request}" }
     undo:
       - id: setBack
         title: Set the route back
         action: aws.call
-        with: { service: ec2, operation: ReplaceRoute, region: "${params.region}", params: "${vars.routes[1]}" }
+        with: { service: ec2, operation: ReplaceRoute, region: "${params.region}", params: "${steps.fix.undo}" }
   - id: associate
     title: Associate ${vars.endpoint} with the route table
-    when: vars.endpoint != ""
+    when: steps.fix.operation == "ModifyVpcEndpoint"
     gate: 'Add "${params.rule}" for all subnets of ${params.table}? Their open connections to that service break. Last change: ${params.change}.'
     action: aws.call
     with: { service: ec2, operation: ModifyVpcEndpoint, region: "${params.region}",

@@ -1,7 +1,7 @@
 texts: ja
 title: 承認後にセキュリティグループのルールを復元
 parameters.group: グループの ID
-parameters.rule: network-drift が出力した行
+parameters.rule: aws.ec2.rule-drift が出力した行
 parameters.change: 直近の変更。承認者に表示
 parameters.region: リージョン。空なら対象のリージョン
 inbound.title: ${params.rule} を許可
