@@ -2,7 +2,7 @@ texts: ja
 title: エラーやスロットリングが続く Lambda 関数の復旧
 summary: >-
   承認後に変更を 1 つだけ行って残し、実際の呼び出しを監視します。
-  エラーには、エイリアスの toVersion への切り替え、カナリアの除去（時期を問わず）、直近 1 日のリリースの切り戻しのうち、最初に該当するものを行います。
+  エラーには、エイリアスの toVersion への切り替え、カナリアの除去（時期を問わず）、直近 ${limits.maxReleaseAge} のリリースの切り戻しのうち、最初に該当するものを行います。
   $LATEST が稼働中なら、使い切っているメモリを、そうでなければ到達しているタイムアウトを倍にします。
   スロットリングだけなら、設定済みの予約済み同時実行数を倍にします。
   skipRecords を指定すると、代わりに、必ず失敗するレコードをストリームが読み飛ばせるようにします。
@@ -29,13 +29,27 @@ finish-2.message: >-
 finding.message: >-
   ${params.name} のエラー率は ${steps.rate.percent} %、スロットリングは ${steps.rate.throttled} 件です。
   稼働バージョンは ${steps.fn.version}（${steps.fn.modified}）、最長実行時間は ${steps.fn.longest < 0 ? "不明" : string(steps.fn.longest)}（秒。上限は ${steps.fn.timeout}）です。
-  実行すると${vars.what.ja}を ${vars.remedy[1]} に変更します。
+  実行すると${vars.what.ja}を ${vars.to} に変更します。
   ログと呼び出し先のシステムを確認してください。
 rollBack.title: ${steps.fn.alias} をバージョン ${vars.version} に切り替え
 rollBack.gate: >-
   ${params.name}:${steps.fn.alias} の全呼び出しをバージョン ${vars.version} に向けますか？
   現在のエラー率は ${steps.rate.percent} % です。
+enlarge.title: メモリを倍増
+enlarge.gate: ${params.name} のメモリを ${steps.fn.memory} MB から ${vars.doubledMemory} MB にしますか？実行時間あたりの料金は最大 2 倍になります。
+shrink.title: メモリを元に戻す
+prolong.title: タイムアウトを倍増
+prolong.gate: ${params.name} のタイムアウトを ${steps.fn.timeout} 秒から ${vars.doubledTimeout} 秒にしますか？呼び出し元とキューも同じ時間待てる必要があります。
+shorten.title: タイムアウトを元に戻す
+widen.title: 予約済み同時実行数を倍増
+widen.gate: ${params.name} の同時実行数を ${vars.doubledConcurrency} にしますか？呼び出し先の負荷は最大 2 倍になります。
+narrow.title: 予約済み同時実行数を元に戻す
 succeeds.title: エラー率が平常に戻るか、スロットリングがなくなるまで確認
 finish-3.message: ${params.name} は復旧しました。変更をコードに反映し、DLQ を確認してください。
 rollForward.title: エイリアスの向き先を元に戻す
-succeeds.status: '${result.points.exists(p, p.at > vars.changed) ? string(double(int(result.value * 1000.0)) / 10.0) + (vars.fails ? " % の呼び出しが失敗" : " % の呼び出しがスロットリング") : "変更後のデータは CloudWatch にまだありません"}'
+succeeds.status: '${!result.fresh ? "変更後のデータは CloudWatch にまだありません" : result.rounded + (vars.fails ? " % の呼び出しが失敗" : " % の呼び出しがスロットリング")}'
+words:
+  version: バージョン
+  memory in MB: メモリ（MB）
+  timeout in seconds: タイムアウト（秒）
+  reserved concurrency: 予約済み同時実行数

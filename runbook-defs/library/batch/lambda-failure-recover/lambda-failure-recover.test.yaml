@@ -43,17 +43,17 @@ cases:
     params: { steady: 1m }
     answers: { aliases: {}, succeeds: {} }
     responders:
-      - { at: limit/prolong, by: hanako, approve: true }
+      - { at: prolong, by: hanako, approve: true }
       - { at: succeeds, by: taro, choose: undo, reason: no calls }
-    expect: { inputs: { limit/prolong: { params: { timeout: 60 } }, limit/prolong/undo/shorten: { params: { timeout: 30 } } } }
+    expect: { inputs: { prolong: { params: { timeout: 60 } }, prolong/undo/shorten: { params: { timeout: 30 } } } }
   - name: memory that is used up is doubled before the timeout, and an undo sets it back
     answers: { aliases: {}, used: { rows: [ { share: "1" } ] }, succeeds: { error: denied } }
     responders:
-      - { at: limit/enlarge, by: hanako, approve: true }
+      - { at: enlarge, by: hanako, approve: true }
       - { at: succeeds, by: taro, choose: undo, reason: it is a leak }
     expect:
-      ran: [limit/enlarge]
-      inputs: { limit/enlarge: { params: { memorySize: 1024 } }, limit/enlarge/undo/shrink: { params: { memorySize: 512 } } }
+      ran: [enlarge]
+      inputs: { enlarge: { params: { memorySize: 1024 } }, enlarge/undo/shrink: { params: { memorySize: 512 } } }
   - name: diagnose says how far the stream is behind
     mode: diagnose
     params: { skipRecords: true }
@@ -79,24 +79,24 @@ cases:
     answers: { errors: {}, throttles: { sum: 90 }, concurrency: { reservedConcurrentExecutions: 5 },
                succeeds: { error: denied } }
     responders:
-      - { at: limit/widen, by: hanako, approve: true }
+      - { at: widen, by: hanako, approve: true }
       - { at: succeeds, by: taro, choose: undo, reason: too much load }
     expect:
       inputs:
-        limit/widen: { params: { reservedConcurrentExecutions: 10 } }
-        limit/widen/undo/narrow: { params: { reservedConcurrentExecutions: 5 } }
+        widen: { params: { reservedConcurrentExecutions: 10 } }
+        widen/undo/narrow: { params: { reservedConcurrentExecutions: 5 } }
   - name: a function works once no call is throttled
     answers: { errors: {}, throttles: { sum: 90 }, concurrency: { reservedConcurrentExecutions: 5 } }
-    responders: [ { at: limit/widen, by: hanako, approve: true } ]
-    expect: { outcome: done, ran: [limit/widen] }
+    responders: [ { at: widen, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [widen] }
   - name: throttles that go on are not taken for normal errors
     params: { steady: 1m, normal: 5 }
     answers: { errors: {}, throttles: { sum: 90 }, concurrency: { reservedConcurrentExecutions: 5 },
                succeeds: { value: 0.04, points: [ { at: now+5m } ] } }
     responders:
-      - { at: limit/widen, by: hanako, approve: true }
+      - { at: widen, by: hanako, approve: true }
       - { at: succeeds, by: taro, choose: abort, leave: true, reason: still throttled }
-    expect: { outcome: aborted, ran: [limit/widen] }
+    expect: { outcome: aborted, ran: [widen] }
   - name: a function that was switched off stays off
     answers: { errors: {}, throttles: { sum: 90 } }
     expect: { outcome: handed-over, ran: [] }

@@ -4,12 +4,16 @@ category: batch
 owner: "@platform-sre"
 summary: >-
   Makes one change after approval, leaves it in place, and then watches real invocations. For errors it applies the first fix
-  that fits: it points the alias at toVersion, removes a canary of any age, or rolls back a release from the last day. If $LATEST
-  runs, it doubles the memory if that is exhausted, or else the timeout if that is reached. For throttling alone it doubles the
-  reserved concurrency. With skipRecords it instead lets a stream skip records that always fail. It changes nothing, even then,
-  if the error rate is "normal" and nothing is throttled. You must redrive dead letters yourself; for SQS, see
-  third-party-outage-degrade.
+  that fits: it points the alias at toVersion, removes a canary of any age, or rolls back a release from the last
+  ${limits.maxReleaseAge}. If $LATEST runs, it doubles the memory if that is exhausted, or else the timeout if that is reached.
+  For throttling alone it doubles the reserved concurrency. With skipRecords it instead lets a stream skip records that always
+  fail. It changes nothing, even then, if the error rate is "normal" and nothing is throttled. You must redrive dead letters
+  yourself; for SQS, see third-party-outage-degrade.
 symptoms: [Lambda errors after a release, function is throttled, function times out, function runs out of memory]
+# Changes: one of the alias, the memory, the timeout, the reserved concurrency, or the retries of a stream. Each can be undone.
+# Asks:    once, before that change.
+# Refuses: if it cannot tell which alias fails; with skipRecords, unless exactly one stream retries indefinitely and reports what
+#          it skips. It hands over if CloudWatch has no data or no fix applies, and ends if the function is healthy.
 target: account
 max-duration: 45m                         # waits, holds and waiting for responders do not count
 lock: function/${params.name}
@@ -24,6 +28,8 @@ parameters:
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
   normal: { type: number, default: 1, min: 0, max: 50, description: The percentage of errors that is normal }
   steady: { type: duration, default: 5m, min: 5s, max: 15m, description: How long calls must succeed at the end }
+limits:
+  maxReleaseAge: { from: lambda-state }
 triggers:                                 # "start: propose" diagnoses, and a responder may then execute
   - source: any
     when: alert.failure == "function-fails" && alert.object.resourceType == "function"
@@ -55,39 +61,51 @@ decide:
   - set:
       fails: steps.rate.percent > params.normal
       version: params.toVersion.orValue(steps.fn.fallback)
+      doubledMemory: min([steps.fn.memory * 2, 10240])    # the most that Lambda allows
+      doubledTimeout: min([steps.fn.timeout * 2, 900])    # likewise
+      doubledConcurrency: steps.fn.reserved * 2
   - set:                                  # a published version keeps its limits; more calls that fail help nobody
-      remedy: >-
-        params.skipRecords ? ["stream", ""]
-        : vars.fails && steps.fn.alias != "" && vars.version != "" ? ["version", vars.version]
-        : vars.fails && steps.fn.memoryIsFull && steps.fn.memory < 10240 ? ["memory", string(min([steps.fn.memory * 2, 10240]))]
-        : vars.fails && steps.fn.version == "$LATEST" && steps.fn.longest >= steps.fn.timeout && steps.fn.timeout < 900
-        ? ["timeout", string(min([steps.fn.timeout * 2, 900]))]
-        : !vars.fails && steps.fn.reserved > 0 ? ["concurrency", string(steps.fn.reserved * 2)] : []
-  - when: size(vars.remedy) == 0
+      canRollBack: vars.fails && steps.fn.alias != "" && vars.version != ""
+      lacksMemory: vars.fails && steps.fn.memoryIsFull && vars.doubledMemory > steps.fn.memory
+      lacksTime: vars.fails && steps.fn.version == "$LATEST" && steps.fn.longest >= steps.fn.timeout && vars.doubledTimeout > steps.fn.timeout
+      lacksConcurrency: "!vars.fails && steps.fn.reserved > 0"
+  - set:
+      fix: >-                             # the first that applies
+        params.skipRecords ? "stream"
+        : vars.canRollBack ? "version"
+        : vars.lacksMemory ? "memory"
+        : vars.lacksTime ? "timeout"
+        : vars.lacksConcurrency ? "concurrency"
+        : "none"
+  - when: vars.fix == "none"
     finish:
       outcome: handed-over
       message: >-
         ${params.name} fails in ${steps.rate.percent} % of calls; ${counted(steps.rate.throttled, "was", "were")} throttled. No fix applies
         to version ${steps.fn.version} of ${steps.fn.modified}. For errors, check its log, role and what it calls, or specify "toVersion"
         or "skipRecords". For throttles, check the account's quota and whether someone reserved 0 to switch it off.
-  - set:
-      what: >-
-        {"version": {"en": "version", "ja": "バージョン"}, "memory": {"en": "memory in MB", "ja": "メモリ（MB）"},
-        "timeout": {"en": "timeout in seconds", "ja": "タイムアウト（秒）"},
-        "concurrency": {"en": "reserved concurrency", "ja": "予約済み同時実行数"}}[?vars.remedy[0]].orValue({"en": "", "ja": ""})
-  - id: finding
-    when: run.mode == "diagnose" && !params.skipRecords
-    finish:
-      outcome: done
-      message: >-
-        ${params.name} fails in ${steps.rate.percent} % of calls; ${counted(steps.rate.throttled, "was", "were")} throttled. It runs version
-        ${steps.fn.version} of ${steps.fn.modified}, and its longest call took ${steps.fn.longest < 0 ? "an unknown part"
-        : string(steps.fn.longest)} of ${steps.fn.timeout} s. It would set its ${vars.what.en} to ${vars.remedy[1]}. Check its log, and the systems that it calls.
+  - when: run.mode == "diagnose" && !params.skipRecords
+    steps:
+      - set:
+          what: >-
+            translated({"version": "version", "memory": "memory in MB", "timeout": "timeout in seconds",
+            "concurrency": "reserved concurrency"}[vars.fix])
+          to: >-
+            {"version": vars.version, "memory": string(vars.doubledMemory), "timeout": string(vars.doubledTimeout),
+            "concurrency": string(vars.doubledConcurrency)}[vars.fix]
+      - id: finding
+        finish:
+          outcome: done
+          message: >-
+            ${params.name} fails in ${steps.rate.percent} % of calls; ${counted(steps.rate.throttled, "was", "were")} throttled.
+            It runs version ${steps.fn.version} of ${steps.fn.modified}, and its longest call took
+            ${steps.fn.longest < 0 ? "an unknown part" : string(steps.fn.longest)} of ${steps.fn.timeout} s.
+            It would set its ${vars.what.en} to ${vars.to}. Check its log, and the systems that it calls.
 
 act:
   - id: rollBack
     title: Point ${steps.fn.alias} at version ${vars.version}
-    when: vars.remedy[0] == "version"
+    when: vars.fix == "version"
     gate: Send all calls of ${params.name}:${steps.fn.alias} to version ${vars.version}? ${steps.rate.percent} % fail now.
     action: aws.call
     with:
@@ -114,11 +132,45 @@ act:
             functionVersion: ${steps.fn.version}
             routingConfig: { additionalVersionWeights: "${steps.fn.weights}" }
             revisionId: ${optional.ofNonZeroValue(steps.rollBack.revisionId.orValue(""))}    # nor is a later fix undone
-  - id: limit                             # needs approval
-    when: vars.remedy[0] in ["memory", "timeout", "concurrency"]
-    run: lambda-limit-raise
-    with: { name: "${params.name}", limit: "${vars.remedy[0]}", to: "${int(vars.remedy[1])}", region: "${params.region}",
-            from: '${vars.remedy[0] == "memory" ? steps.fn.memory : vars.remedy[0] == "timeout" ? steps.fn.timeout : steps.fn.reserved}' }
+  - id: enlarge
+    title: Double the memory
+    when: vars.fix == "memory"
+    gate: Give ${params.name} ${vars.doubledMemory} MB instead of ${steps.fn.memory}? Each millisecond then costs up to twice as much.
+    action: aws.call
+    with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
+            params: { functionName: "${params.name}", memorySize: "${vars.doubledMemory}" } }
+    undo:
+      - id: shrink
+        title: Set the memory back
+        action: aws.call
+        with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
+                params: { functionName: "${params.name}", memorySize: "${steps.fn.memory}" } }
+  - id: prolong
+    title: Double the timeout
+    when: vars.fix == "timeout"
+    gate: Give ${params.name} ${vars.doubledTimeout} s instead of ${steps.fn.timeout}? Its callers and queues must allow for that.
+    action: aws.call
+    with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
+            params: { functionName: "${params.name}", timeout: "${vars.doubledTimeout}" } }
+    undo:
+      - id: shorten
+        title: Set the timeout back
+        action: aws.call
+        with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
+                params: { functionName: "${params.name}", timeout: "${steps.fn.timeout}" } }
+  - id: widen
+    title: Double the reserved concurrency
+    when: vars.fix == "concurrency"
+    gate: Let ${params.name} run ${counted(vars.doubledConcurrency, "time")} at once? Its dependencies get up to twice the load.
+    action: aws.call
+    with: { service: lambda, operation: PutFunctionConcurrency, region: "${params.region}",
+            params: { functionName: "${params.name}", reservedConcurrentExecutions: "${vars.doubledConcurrency}" } }
+    undo:
+      - id: narrow
+        title: Set the reserved concurrency back
+        action: aws.call
+        with: { service: lambda, operation: PutFunctionConcurrency, region: "${params.region}",
+                params: { functionName: "${params.name}", reservedConcurrentExecutions: "${steps.fn.reserved}" } }
   - id: stream                            # needs approval, and ends the run
     when: params.skipRecords
     run: lambda-stream-unblock
@@ -129,14 +181,16 @@ verify:
   - id: succeeds
     title: Errors are back to normal, or throttles have ended
     action: aws.metric
-    with: { namespace: AWS/Lambda, metric: "${vars.fails ? 'Errors' : 'Throttles'}",
-            dimensions: "${steps.rate.dimensions}",
+    with: { namespace: AWS/Lambda, metric: "${vars.fails ? 'Errors' : 'Throttles'}", dimensions: "${steps.rate.dimensions}",
             region: "${params.region}" }
-    until: >-                             # the value is a share of the calls; no share of throttles is normal
-      result.points.exists(p, p.at > vars.changed) && result.value * 100.0 <= (vars.fails ? params.normal : 0.0)
+    keep:
+      fresh: result.points.exists(p, p.at > vars.changed)
+      percent: result.value * 100.0       # the value is a share of the calls
+      rounded: string(double(int(result.value * 1000.0)) / 10.0)
+    until: 'result.fresh && result.percent <= (vars.fails ? params.normal : 0.0)'    # no share of throttles is normal
     status: >-
-      ${result.points.exists(p, p.at > vars.changed) ? string(double(int(result.value * 1000.0)) / 10.0) + (vars.fails ? " % of calls fail"
-      : " % of calls are throttled") : "CloudWatch has no data since the change"}
+      ${!result.fresh ? "CloudWatch has no data since the change"
+      : result.rounded + (vars.fails ? " % of calls fail" : " % of calls are throttled")}
     every: ${min([params.steady, duration("1m")])}
     stable: ${params.steady}
     within: 25m

@@ -4,6 +4,9 @@ parameters:
   name: { type: string, description: Of the function }
   alias: { type: string, description: Empty for its only alias }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
+limits:
+  maxReleaseAge: { type: duration, default: 1d, min: 10m, max: 30d, description: How old a release may be to be rolled back without toVersion }
+  memoryFullPercent: { type: number, default: 98, min: 80, max: 100, description: The memory use in percent that counts as exhausted }
 steps:
   - id: aliases
     action: aws.call
@@ -34,7 +37,7 @@ steps:
       logGroups: ["${steps.settings.logGroup}"]
       query: filter @type = "REPORT" | stats max(@maxMemoryUsed / @memorySize) as share
       window: 10m
-    keep: { full: 'result.rows.exists(row, double(row[?"share"].orValue("0")) >= 0.98)' }
+    keep: { full: 'result.rows.exists(row, double(row[?"share"].orValue("0")) >= limits.memoryFullPercent / 100.0)' }
     timeout: 2m
     on-failure: continue                  # a function need not have a log
   - id: versions
@@ -54,16 +57,18 @@ steps:
     action: aws.metric
     with: { namespace: AWS/Lambda, metric: Duration, statistic: Maximum, dimensions: { FunctionName: "${params.name}" },
             region: "${params.region}" }
+  - set:
+      hasCanary: size(vars.weights) > 0
+      previous: steps.versions.previous.orValue(0)    # 0 if there is none, or it is not known
+      isRecent: steps.settings.modified > run.started - limits.maxReleaseAge
 outputs:
   alias: steps.aliases.meant.map(a, a.name)[?0].orValue("")
   revision: steps.aliases.meant.map(a, a.revisionId)[?0].orValue("")
   version: vars.version
   weights: vars.weights
   modified: steps.settings.modified
-  fallback: >-                            # beside a canary the main version; else the one before a release of the last day
-    size(vars.weights) > 0 ? vars.version
-    : steps.versions.previous.orValue(0) > 0 && steps.settings.modified > run.started - duration("24h")
-    ? string(steps.versions.previous.orValue(0)) : ""
+  fallback: >-                            # the version to go back to; empty if there is none
+    vars.hasCanary ? vars.version : vars.isRecent && vars.previous > 0 ? string(vars.previous) : ""
   timeout: steps.settings.timeout
   memory: steps.settings.memory
   memoryIsFull: steps.used.full.orValue(false)

@@ -17,14 +17,14 @@ steps:
     keep:
       endless: >-
         result.eventSourceMappings.filter(m, m.state == "Enabled" && m.maximumRetryAttempts == -1
-        && m.eventSourceArn.matches("^arn:[-a-z]+:(kinesis|dynamodb):")).map(m, {"uuid": m.uuid, "stream": m.eventSourceArn,
-        "splits": string(m.bisectBatchOnFunctionError), "destination": m.destinationConfig.onFailure.destination})
+        && m.eventSourceArn.matches("^arn:[-a-z]+:(kinesis|dynamodb):"))
   - id: one
     assert: size(steps.mappings.endless) == 1
     message: ${params.name} reads ${size(steps.mappings.endless)} streams whose batches are retried indefinitely. This needs exactly one.
   - set: { mapping: "steps.mappings.endless[0]" }
+  - set: { stream: vars.mapping.eventSourceArn, destination: vars.mapping.destinationConfig.onFailure.destination }
   - id: noted
-    assert: vars.mapping.destination != ""
+    assert: vars.destination != ""
     message: Skipped records would not be reported anywhere. Give the mapping ${vars.mapping.uuid} an on-failure destination first.
   - id: behind
     action: aws.metric
@@ -37,12 +37,13 @@ steps:
       outcome: done
       message: >-
         ${params.name} is ${steps.behind.found ? string(int(steps.behind.millis) / 1000) + " s" : "an unknown time"} behind
-        ${vars.mapping.stream}. It would have Lambda skip records that fail four times, and report them to ${vars.mapping.destination}. Check its log: if all records fail, all would be skipped.
+        ${vars.stream}. It would have Lambda skip records that fail four times, and report them to ${vars.destination}.
+        Check its log: if all records fail, all would be skipped.
   - id: skip
     title: Split failed batches, and give up after three retries
     gate: >-
-      Have ${params.name} skip each record of ${vars.mapping.stream} that fails four times? They are reported to
-      ${vars.mapping.destination}. Deny unless only single records fail: if all fail, all are skipped.
+      Have ${params.name} skip each record of ${vars.stream} that fails four times? They are reported to
+      ${vars.destination}. Deny unless only single records fail: if all fail, all are skipped.
     action: aws.call
     with: { service: lambda, operation: UpdateEventSourceMapping, region: "${params.region}",
             params: { uuid: "${vars.mapping.uuid}", bisectBatchOnFunctionError: true, maximumRetryAttempts: 3 } }
@@ -51,7 +52,8 @@ steps:
         title: Retry failed batches indefinitely again
         action: aws.call
         with: { service: lambda, operation: UpdateEventSourceMapping, region: "${params.region}",
-                params: { uuid: "${vars.mapping.uuid}", bisectBatchOnFunctionError: '${vars.mapping.splits == "true"}', maximumRetryAttempts: -1 } }
+                params: { uuid: "${vars.mapping.uuid}", maximumRetryAttempts: -1,
+                          bisectBatchOnFunctionError: "${vars.mapping.bisectBatchOnFunctionError}" } }
   - set: { changed: now }
   - id: catchesUp
     title: The function catches up with the stream
@@ -68,5 +70,5 @@ steps:
     finish:
       outcome: done
       message: >-
-        ${params.name} is catching up, and keeps skipping records that fail. Process those that ${vars.mapping.destination}
+        ${params.name} is catching up, and keeps skipping records that fail. Process those that ${vars.destination}
         names before they expire from the stream. Then set the retries back, or add the setting to its source code.

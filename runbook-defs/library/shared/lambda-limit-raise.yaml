@@ -1,5 +1,6 @@
 block: lambda-limit-raise
 title: Raise one limit of a function after approval
+# No shipped runbook runs this block any more. It stays for the runbooks of teams.
 parameters:
   name: { type: string, description: Of the function }
   limit: { type: string, choices: [memory, timeout, concurrency], description: Which one }
