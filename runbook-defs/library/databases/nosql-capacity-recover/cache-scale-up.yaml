@@ -23,15 +23,15 @@ steps:
     action: aws.metric
     with: { namespace: AWS/ElastiCache, metric: DatabaseMemoryUsagePercentage, statistic: Maximum,
             dimensions: { CacheClusterId: "${params.node}" }, region: "${params.region}" }
+  - set:
+      family: steps.node.size.substring(0, steps.node.size.lastIndexOf(".") + 1)    # such as "cache.r7g."
+      ascending: '["small", "medium", "large", "xlarge", "2xlarge", "4xlarge", "8xlarge", "12xlarge", "16xlarge", "24xlarge"]'
   - id: sizes
     action: aws.call
     with: { service: elasticache, operation: ListAllowedNodeTypeModifications, region: "${params.region}",
             params: { replicationGroupId: "${steps.node.group}" } }
     keep:                                 # the smallest larger one of the same family
-      next: >-
-        ["small", "medium", "large", "xlarge", "2xlarge", "4xlarge", "8xlarge", "12xlarge", "16xlarge", "24xlarge"]
-        .map(name, steps.node.size.substring(0, steps.node.size.lastIndexOf(".") + 1) + name)
-        .filter(name, name in result.scaleUpModifications)[?0].orValue("")
+      next: vars.ascending.map(name, vars.family + name).filter(name, name in result.scaleUpModifications)[?0].orValue("")
   - id: unmeasured
     when: "!steps.memory.found"
     finish:

@@ -41,15 +41,15 @@ cases:
       - { at: table/raisedUnits, by: taro, choose: undo, reason: no help }
     expect:
       inputs:
-        table/fixed/ofTable: { params: { provisionedThroughput: { readCapacityUnits: 10, writeCapacityUnits: 100 } } }
-        table/fixed/ofTable/undo/tableBack: { params: { provisionedThroughput: { writeCapacityUnits: 50 } } }
+        table/ofTable: { params: { provisionedThroughput: { readCapacityUnits: 10, writeCapacityUnits: 100 } } }
+        table/ofTable/undo/tableBack: { params: { provisionedThroughput: { writeCapacityUnits: 50 } } }
   - name: so are those of an index
     params: { index: by-day }
     responders:
       - { at: table/raise, by: hanako, approve: true }
       - { at: table/raise, by: taro, approve: true }
       - { at: table/raisedUnits, by: taro, choose: undo, reason: no help }
-    expect: { undone: [table/fixed/ofIndex] }
+    expect: { undone: [table/ofIndex] }
   - name: under auto scaling the minimum is raised
     answers: { scaling: { scalableTargets: [ { minCapacity: 5, maxCapacity: 50 } ] } }
     responders:
@@ -62,6 +62,12 @@ cases:
   - name: a hot key gets no capacity
     answers: { partition: { sum: 800 } }
     expect: { outcome: handed-over, ran: [], message: One partition is hot }
+  - name: a table on demand gets no units
+    answers: { described: { table: {} } }
+    expect: { outcome: handed-over, ran: [], message: It is on demand }
+  - name: a table gets no more than maxUnits
+    params: { maxUnits: 50 }
+    expect: { outcome: handed-over, ran: [], message: as many units as maxUnits allows }
   - name: a calm table points to its indexes
     answers: { writes: {} }
     expect: { outcome: no-action, message: by-day }

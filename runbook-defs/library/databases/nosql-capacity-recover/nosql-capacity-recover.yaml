@@ -12,6 +12,12 @@ symptoms:
   - ProvisionedThroughputExceededException
   - Redis or Valkey in ElastiCache runs out of memory
   - cache evicts keys
+# Changes: the units of a table or index, or the minimum of its auto scaling (table-capacity-double), which can be undone;
+#          or the node type of a cache (cache-scale-up), which cannot.
+# Asks:    once, before that change.
+# Refuses: an index that does not exist; a node that is in no replication group or is being changed. It hands over if a key is
+#          hot, the table is on demand or at maxUnits, or the cache has memory left, no data or no larger size. It ends if the
+#          table is not throttled.
 target: account
 premise:                                  # checked again after approval; if false, the run ends
   - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }

@@ -8,12 +8,15 @@ parameters.region: リージョン。空なら対象のリージョン
 finish-1.message: >-
   ${vars.name} は直近 15 分にスロットリングされていません。
   インデックスがテーブルの書き込みを止めることがあるため、index を指定して試してください（${listed(steps.load.indexes, "なし")}）。
+hot.message: >-
+  ${vars.name} は直近 15 分に ${steps.load.count} 回スロットリングされました。
+  特定のパーティションに集中しているため、増強しても効きません。Contributor Insights でキーを特定し、キャッシュするか分散してください。
+onDemand.message: >-
+  ${vars.name} は直近 15 分に ${steps.load.count} 回スロットリングされました。
+  オンデマンドです。最大スループット、ウォームスループット、アカウントのクォータを確認してください。
 finish-2.message: >-
   ${vars.name} は直近 15 分に ${steps.load.count} 回スロットリングされました。
-  ${steps.load.hot ? "特定のパーティションに集中しているため、増強しても効きません。
-  Contributor Insights でキーを特定し、キャッシュするか分散してください" : vars.units == 0 ? "オンデマンドです。
-  最大スループット、ウォームスループット、アカウントのクォータを確認してください" : "すでに maxUnits に達しています。
-  maxUnits を上げるか、呼び出し元を抑えてください"}。
+  すでに maxUnits に達しています。maxUnits を上げるか、呼び出し元を抑えてください。
 finding.message: >-
   ${vars.name} の${steps.load.side == "Read" ? "読み込み" : "書き込み"}が直近 15 分に ${steps.load.count} 回スロットリングされました。
   ホットキーが原因ではありません。
@@ -25,5 +28,9 @@ raise.gate: >-
   費用は比例して増え、引き下げは 1 日の回数に制限があります。
 scaled.title: Auto Scaling の最小値を引き上げ
 scaledBack.title: Auto Scaling の設定を元に戻す
+ofTable.title: テーブルのユニットを設定
+tableBack.title: テーブルのユニットを元に戻す
+ofIndex.title: インデックスのユニットを設定
+indexBack.title: インデックスのユニットを元に戻す
 raisedUnits.title: キャパシティが反映されるまで確認
-raisedUnits.status: '読み書き合計のユニット数: ${result.units}（目標 ${steps.load.reads + steps.load.writes - vars.units + vars.raised}）'
+raisedUnits.status: '読み書き合計のユニット数: ${result.reads + result.writes}（目標 ${vars.reads + vars.writes}）'

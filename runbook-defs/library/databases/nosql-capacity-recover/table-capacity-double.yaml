@@ -14,20 +14,35 @@ steps:
       dimension: '"dynamodb:" + (params.index == "" ? "table:" : "index:") + steps.load.side + "CapacityUnits"'
       units: 'steps.load.side == "Read" ? steps.load.reads : steps.load.writes'
   - set: { raised: "min([vars.units * 2, params.maxUnits])" }
+  - set:                                  # DynamoDB takes both numbers, although only one changes
+      reads: 'steps.load.side == "Read" ? vars.raised : steps.load.reads'
+      writes: 'steps.load.side == "Read" ? steps.load.writes : vars.raised'
   - when: steps.load.count == 0
     finish:
       outcome: no-action
       message: >-
         ${vars.name} was not throttled in 15 minutes. An index can hold up the writes of its table: try "index" with
         each of its indexes (${listed(steps.load.indexes, "none")}).
-  - when: steps.load.hot || vars.raised <= vars.units
+  - id: hot
+    when: steps.load.hot
     finish:
       outcome: handed-over
       message: >-
-        ${vars.name} was throttled ${counted(steps.load.count, "time")} in 15 minutes. ${steps.load.hot ? "One partition is hot,
-        so more capacity would not help. Find the key with Contributor Insights, and cache or spread it" : vars.units == 0 ? "It
-        is on demand. Check its maximum throughput, its warm throughput and the quota of the account" : "It has as many units as
-        maxUnits allows. Raise that, or slow the callers down"}.
+        ${vars.name} was throttled ${counted(steps.load.count, "time")} in 15 minutes. One partition is hot, so more capacity
+        would not help. Find the key with Contributor Insights, and cache or spread it.
+  - id: onDemand
+    when: vars.units == 0
+    finish:
+      outcome: handed-over
+      message: >-
+        ${vars.name} was throttled ${counted(steps.load.count, "time")} in 15 minutes. It is on demand. Check its maximum
+        throughput, its warm throughput and the quota of the account.
+  - when: vars.raised <= vars.units
+    finish:
+      outcome: handed-over
+      message: >-
+        ${vars.name} was throttled ${counted(steps.load.count, "time")} in 15 minutes. It has as many units as maxUnits allows.
+        Raise that, or slow the callers down.
   - id: scaling
     action: aws.call
     with: { service: application-autoscaling, operation: DescribeScalableTargets, region: "${params.region}",
@@ -65,22 +80,47 @@ steps:
                     params: { serviceNamespace: dynamodb, resourceId: "table/${vars.name}",
                               scalableDimension: "${vars.dimension}",
                               minCapacity: "${steps.scaling.range[0]}", maxCapacity: "${steps.scaling.range[1]}" } }
-      - id: fixed
-        when: size(steps.scaling.range) == 0
-        run: table-set-units
-        with: { table: "${params.table}", index: "${params.index}", region: "${params.region}",
-                from: ["${steps.load.reads}", "${steps.load.writes}"],
-                to: '${steps.load.side == "Read" ? [vars.raised, steps.load.writes] : [steps.load.reads, vars.raised]}' }
+      - id: ofTable
+        title: Set the units of the table
+        when: size(steps.scaling.range) == 0 && params.index == ""
+        action: aws.call
+        with: { service: dynamodb, operation: UpdateTable, region: "${params.region}",
+                params: { tableName: "${params.table}",
+                          provisionedThroughput: { readCapacityUnits: "${vars.reads}", writeCapacityUnits: "${vars.writes}" } } }
+        undo:
+          - id: tableBack
+            title: Set the units of the table back
+            action: aws.call
+            with: { service: dynamodb, operation: UpdateTable, region: "${params.region}",
+                    params: { tableName: "${params.table}", provisionedThroughput: {
+                              readCapacityUnits: "${steps.load.reads}", writeCapacityUnits: "${steps.load.writes}" } } }
+      - id: ofIndex
+        title: Set the units of the index
+        when: size(steps.scaling.range) == 0 && params.index != ""
+        action: aws.call
+        with: { service: dynamodb, operation: UpdateTable, region: "${params.region}",
+                params: { tableName: "${params.table}", globalSecondaryIndexUpdates: [ { update: { indexName: "${params.index}",
+                          provisionedThroughput: { readCapacityUnits: "${vars.reads}", writeCapacityUnits: "${vars.writes}" } } } ] } }
+        undo:
+          - id: indexBack
+            title: Set the units of the index back
+            action: aws.call
+            with: { service: dynamodb, operation: UpdateTable, region: "${params.region}",
+                    params: { tableName: "${params.table}", globalSecondaryIndexUpdates: [ { update: {
+                              indexName: "${params.index}", provisionedThroughput: {
+                              readCapacityUnits: "${steps.load.reads}", writeCapacityUnits: "${steps.load.writes}" } } } ] } }
   - id: raisedUnits
     title: The new capacity is active
     action: aws.call
     with: { service: dynamodb, operation: DescribeTable, region: "${params.region}",
             params: { tableName: "${params.table}" } }
     keep:
-      units: >-
+      reads: >-                           # of the index, or else of the table
         result.table.globalSecondaryIndexes.filter(i, i.indexName == params.index)
-        .map(i, i.provisionedThroughput.readCapacityUnits + i.provisionedThroughput.writeCapacityUnits)[?0]
-        .orValue(result.table.provisionedThroughput.readCapacityUnits + result.table.provisionedThroughput.writeCapacityUnits)
-    until: result.units >= steps.load.reads + steps.load.writes - vars.units + vars.raised
-    status: it has ${result.units} of ${steps.load.reads + steps.load.writes - vars.units + vars.raised} units, for reads and writes together
+        .map(i, i.provisionedThroughput.readCapacityUnits)[?0].orValue(result.table.provisionedThroughput.readCapacityUnits)
+      writes: >-
+        result.table.globalSecondaryIndexes.filter(i, i.indexName == params.index)
+        .map(i, i.provisionedThroughput.writeCapacityUnits)[?0].orValue(result.table.provisionedThroughput.writeCapacityUnits)
+    until: result.reads + result.writes >= vars.reads + vars.writes
+    status: it has ${result.reads + result.writes} of ${vars.reads + vars.writes} units, for reads and writes together
     within: 30m

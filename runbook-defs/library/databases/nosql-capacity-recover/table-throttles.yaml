@@ -12,10 +12,12 @@ steps:
     evidence: The table before its change
     keep:
       indexes: result.table.globalSecondaryIndexes.map(i, i.indexName)
-      units: >-
-        (result.table.globalSecondaryIndexes.filter(i, i.indexName == params.index)
-        .map(i, [i.provisionedThroughput.readCapacityUnits, i.provisionedThroughput.writeCapacityUnits])
-        + [[result.table.provisionedThroughput.readCapacityUnits, result.table.provisionedThroughput.writeCapacityUnits]])[0]
+      reads: >-                           # of the index, or else of the table
+        result.table.globalSecondaryIndexes.filter(i, i.indexName == params.index)
+        .map(i, i.provisionedThroughput.readCapacityUnits)[?0].orValue(result.table.provisionedThroughput.readCapacityUnits)
+      writes: >-
+        result.table.globalSecondaryIndexes.filter(i, i.indexName == params.index)
+        .map(i, i.provisionedThroughput.writeCapacityUnits)[?0].orValue(result.table.provisionedThroughput.writeCapacityUnits)
   - assert: params.index in [""] + steps.described.indexes
     message: ${params.table} has no global secondary index ${params.index}.
   - set:
@@ -38,6 +40,6 @@ outputs:                                  # DynamoDB has data for these metrics 
   side: vars.side
   count: 'steps.reads.found || steps.writes.found ? int(max([steps.reads.sum, steps.writes.sum])) : 0'    # in 15 minutes
   hot: steps.partition.found && steps.partition.sum * 2.0 > max([steps.reads.sum, steps.writes.sum])
-  reads: steps.described.units[0]         # 0 on demand
-  writes: steps.described.units[1]
+  reads: steps.described.reads    # 0 on demand
+  writes: steps.described.writes
   indexes: steps.described.indexes

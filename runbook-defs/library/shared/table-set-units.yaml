@@ -1,5 +1,6 @@
 block: table-set-units
 title: Set the capacity units of a table or index
+# No shipped runbook runs this block any more. It stays for the runbooks of teams.
 parameters:
   table: { type: string, description: Its name }
   index: { type: string, description: A global secondary index; empty for the table }
