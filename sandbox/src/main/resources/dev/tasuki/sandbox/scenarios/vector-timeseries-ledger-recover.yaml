@@ -13,7 +13,12 @@ aws:
     - operation: cloudwatch:GetMetricData
       when: { MetricDataQueries: [{ MetricStat: { Metric: { Namespace: AWS/ES } } }] }
       answer: { MetricDataResults: [{ StatusCode: Complete, Timestamps: ["${now}"], Values: [4096] }] }
-    - { operation: "cloudwatch:DescribeAlarms", when: { AlarmNames: [vectors-$ROUND-full] }, answer: { MetricAlarms: [{ StateValue: INSUFFICIENT_DATA }] } }
+    - operation: cloudwatch:DescribeAlarms
+      when: { AlarmNames: [vectors-$ROUND-full] }
+      resource: domains/vectors
+      while: { Size: 150 }
+      answer: { MetricAlarms: [{ StateValue: OK }] }
+    - { operation: "cloudwatch:DescribeAlarms", when: { AlarmNames: [vectors-$ROUND-full] }, answer: { MetricAlarms: [{ StateValue: ALARM }] } }
 watch:
   domain: { resource: domains/vectors }
 alert:
