@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the documents show is what works. */
 final class DocumentsTest {
@@ -33,6 +35,25 @@ final class DocumentsTest {
             .map(file -> new SourceText(file.group(2) + ".yaml", file.group(1)))
             .toList();
     assertThat(files).hasSizeGreaterThan(1);
+    assertThat(Library.check(files, List.of(), StandardCatalogue.get(), Optional.empty()))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"first-runbook.md", "first-runbook.ja.md"})
+  void theFirstRunbookIsTheExampleAndItsTestChecks(String page) throws Exception {
+    List<String> blocks =
+        Pattern.compile("```yaml\\n(.*?)```", Pattern.DOTALL)
+            .matcher(Files.readString(SharedSandbox.home().resolve("docs/start").resolve(page)))
+            .results()
+            .map(block -> block.group(1))
+            .toList();
+    String runbook = String.join("", blocks.subList(0, blocks.size() - 1));
+    assertThat(runbook).isEqualTo(Files.readString(EXAMPLES.resolve("node-drain.yaml")));
+    List<SourceText> files =
+        List.of(
+            new SourceText("node-drain.yaml", runbook),
+            new SourceText("node-drain.test.yaml", blocks.getLast()));
     assertThat(Library.check(files, List.of(), StandardCatalogue.get(), Optional.empty()))
         .isEmpty();
   }

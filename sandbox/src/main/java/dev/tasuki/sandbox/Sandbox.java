@@ -57,6 +57,7 @@ public final class Sandbox implements AutoCloseable {
   private final FakeAws aws;
   private final FakeSystems systems;
   private final SandboxCluster cluster;
+  private boolean reloads;
   private ChildProcess temporal;
   private final ChildProcess moto;
   private final Map<Application, ChildProcess> applications = new EnumMap<>(Application.class);
@@ -126,6 +127,11 @@ public final class Sandbox implements AutoCloseable {
       sandbox.close();
       throw e;
     }
+  }
+
+  /** Has each starter from now on follow the files in its folders of runbooks. */
+  public void reloadRunbooks() {
+    reloads = true;
   }
 
   /** Starts worker and starter at once and waits for both. */
@@ -362,7 +368,7 @@ public final class Sandbox implements AutoCloseable {
   }
 
   private void launch(Application... these) {
-    List.of(these).forEach(one -> applications.put(one, one.launch(place(one))));
+    List.of(these).forEach(one -> applications.put(one, one.launch(place(one), reloads)));
     List.of(these).forEach(one -> one.awaitReady(running(one), place(one)));
   }
 

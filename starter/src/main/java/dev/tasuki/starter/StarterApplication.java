@@ -7,6 +7,7 @@ import dev.tasuki.configuration.reload.ConfigurationWatch;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.library.FileWatch;
 import dev.tasuki.starter.library.LibraryRunbooks;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.values.message.TerminalLanguage;
@@ -64,7 +65,10 @@ public final class StarterApplication {
     CountDownLatch told = new CountDownLatch(1);
     CountDownLatch closed = new CountDownLatch(1);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> end(told, closed), "shutdown"));
-    try (LibraryRunbooks runbooks = LibraryRunbooks.load(configuration, BETWEEN_BUNDLES)) {
+    try (LibraryRunbooks runbooks =
+        Boolean.getBoolean(FileWatch.RELOAD)
+            ? LibraryRunbooks.following(configuration)
+            : LibraryRunbooks.load(configuration, BETWEEN_BUNDLES)) {
       Optional<StarterServer> listening = listening(configuration, runbooks, told);
       if (listening.isPresent()) {
         try (StarterServer server = listening.get()) {

@@ -4,6 +4,7 @@ import dev.tasuki.cli.ChildJvm;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.configuration.installation.Program;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,13 +14,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 @Command(
     name = "up",
     description = {
       "Runs Tasuki on this machine.",
       "Without --config it also runs Temporal and fake targets."
-    })
+    },
+    subcommands = UpCommand.Scenario.class)
 public final class UpCommand extends TerminalCommand {
   @Option(names = "--config", paramLabel = "FILE", description = "Path to tasuki.yml.")
   @Nullable Path config;
@@ -36,6 +39,12 @@ public final class UpCommand extends TerminalCommand {
       description = "A scenario file with the responses and faults of the fake AWS.")
   @Nullable Path aws;
 
+  @Option(
+      names = "--runbooks",
+      paramLabel = "FOLDER",
+      description = "Your runbooks, which are loaded again whenever a file changes. Repeatable.")
+  List<Path> runbooks = new ArrayList<>();
+
   @Mixin ClusterOption cluster = new ClusterOption();
 
   @Override
@@ -49,10 +58,19 @@ public final class UpCommand extends TerminalCommand {
       if (aws != null) {
         up.addAll(List.of("--aws", aws.toString()));
       }
+      for (Path folder : runbooks) {
+        if (!Files.isDirectory(folder)) {
+          throw wrongUsage("up.folder", folder);
+        }
+        up.addAll(List.of("--runbooks", folder.toString()));
+      }
       return Demonstration.run(up, terminal());
     }
     if (aws != null) {
       throw wrongUsage("up.aws");
+    }
+    if (!runbooks.isEmpty()) {
+      throw wrongUsage("up.own");
     }
     SortedMap<String, String> more = new TreeMap<>();
     if (temporal != null) {
@@ -67,5 +85,18 @@ public final class UpCommand extends TerminalCommand {
     int first = rooms.await(worker);
     int second = rooms.await(starter);
     return ApplicationCommand.exit(first == 0 ? second : first);
+  }
+
+  @Command(name = "scenario", description = "Brings a failure about in the running sandbox.")
+  public static final class Scenario extends TerminalCommand {
+    @Parameters(
+        paramLabel = "NAME",
+        description = "Such as node or db. \"list\" shows all scenarios.")
+    String name = "";
+
+    @Override
+    public ExitCode execute() {
+      return Demonstration.run(List.of("up", "--scenario", name), terminal());
+    }
   }
 }

@@ -372,6 +372,13 @@ public class LocalCommandsTest {
         .contains("limits.notReadyPercent = 40 (default: 20), for all targets");
   }
 
+  @Test
+  void theSandboxRefusesAFolderOfRunbooksThatIsNotThereBeforeItStartsAnything() {
+    CommandRun run = CommandRun.of(Map.of(), "up", "--runbooks", folder.resolve("none").toString());
+    assertThat(run.code).isEqualTo(2);
+    assertThat(run.err).contains("none\", which is no folder");
+  }
+
   private Path withTheSixRunbooks() throws IOException {
     return Files.writeString(
         folder.resolve("tasuki.yml"),

@@ -242,7 +242,8 @@ public final class Library {
         .findFirst();
   }
 
-  private static List<SourceText> read(List<Path> folders, Problems problems) {
+  /** The files that {@link #load} reads of these folders. */
+  public static List<SourceText> read(List<Path> folders, Problems problems) {
     List<SourceText> sources = new ArrayList<>();
     for (Path folder : folders) {
       for (Path file : files(folder, problems)) {

@@ -18,6 +18,8 @@ class WrappedTextTest {
   void japaneseTakesTwoColumnsAndNoLineBeginsWithAFullStop() {
     assertThat(WrappedText.of("ノードを交換しました。クラスターは正常です。", 20))
         .isEqualTo("ノードを交換しまし\nた。クラスターは正常\nです。");
+    assertThat(WrappedText.of("ip-10-0-1-11.local1(切り戻し可能)", 20))
+        .isEqualTo("ip-10-0-1-11.local1\n(切り戻し可能)");
   }
 
   @Test

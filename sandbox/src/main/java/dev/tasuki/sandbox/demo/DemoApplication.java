@@ -26,10 +26,10 @@ import java.util.function.Predicate;
 
 /**
  * {@code demo [--scenario NAME] [--unattended] [--keep] [--state FOLDER] [--real]}, {@code up
- * [--state FOLDER] [--real] [--aws FILE]} and {@code tools [--kubernetes]}; {@code --real} is for a
- * real Kubernetes control plane, and {@code --containers} in its place for real nodes too. It needs
- * the system property {@code tasuki.home} or the variable {@code TASUKI_HOME}: the checkout, built,
- * or what the archive unpacks to.
+ * [--state FOLDER] [--real] [--aws FILE] [--runbooks FOLDER]}, {@code up --scenario NAME} and
+ * {@code tools [--kubernetes]}; {@code --real} is for a real Kubernetes control plane, and {@code
+ * --containers} in its place for real nodes too. It needs the system property {@code tasuki.home}
+ * or the variable {@code TASUKI_HOME}: the checkout, built, or what the archive unpacks to.
  *
  * <p>Ends with 0 when everything held, 1 when something did not, 2 on wrong usage, 3 when something
  * that is needed is missing.
@@ -94,8 +94,13 @@ public final class DemoApplication {
         takePath(rest, "--state")
             .orElse(Installation.at(home).sandboxes(environment).resolve(command));
     Optional<Path> aws = command.equals("up") ? takePath(rest, "--aws") : Optional.empty();
-    Optional<String> scenario =
-        command.equals("demo") ? take(rest, "--scenario") : Optional.empty();
+    List<Path> folders = new ArrayList<>();
+    while (command.equals("up")
+        && rest.contains("--runbooks")
+        && !rest.getLast().equals("--runbooks")) {
+      folders.add(takePath(rest, "--runbooks").orElseThrow().toAbsolutePath().normalize());
+    }
+    Optional<String> scenario = take(rest, "--scenario");
     if (!FLAGS.containsAll(rest)) {
       return usage();
     }
@@ -111,7 +116,10 @@ public final class DemoApplication {
             ? play(scenario.get(), state, cluster, keyboard, keep)
             : demo(state, cluster, keyboard, keep);
       }
-      case "up" -> up(state, cluster, aws.map(this::scenario));
+      case "up" ->
+          scenario.isPresent()
+              ? bringAbout(scenario.get(), state)
+              : up(state, cluster, aws.map(this::scenario), folders);
       case "tools" -> tools(rest.contains("--kubernetes"));
       default -> usage();
     };
@@ -181,12 +189,7 @@ public final class DemoApplication {
       Optional<Keyboard> keyboard,
       boolean keep) {
     if (!ScenarioFiles.names().contains(name)) {
-      boolean asked = name.equals("list");
-      if (!asked) {
-        screen.line(messages.text("scenario.unknown", name));
-      }
-      list(_ -> true);
-      return asked ? 0 : 2;
+      return listFor(name);
     }
     FailureScenario written = ScenarioFiles.read(name);
     SandboxOptions.Cluster needed = cluster;
@@ -235,14 +238,52 @@ public final class DemoApplication {
     return held ? 0 : 1;
   }
 
-  private int up(Path state, SandboxOptions.Cluster cluster, Optional<AwsScenario> aws) {
-    tellWhenStopped();
-    try (Sandbox sandbox = started(state, cluster)) {
-      aws.ifPresent(sandbox.aws()::play);
-      links(sandbox);
-      untilInterrupted();
+  private int up(
+      Path state, SandboxOptions.Cluster cluster, Optional<AwsScenario> aws, List<Path> folders) {
+    try {
+      tellWhenStopped();
+      new UpSession(screen, options(state).on(cluster)).run(folders, aws, this::links);
       return 0;
+    } catch (IOException | IllegalStateException e) {
+      screen.line(messages.text("up.failed", String.valueOf(e.getMessage())));
+      return 1;
     }
+  }
+
+  /** In the sandbox of an {@code up} that runs. */
+  private int bringAbout(String name, Path state) {
+    if (!ScenarioFiles.names().contains(name)) {
+      return listFor(name);
+    }
+    try {
+      Optional<UpControl> control =
+          UpControl.find(state, environment.getOrDefault("TASUKI_SERVER", ""));
+      if (control.isEmpty()) {
+        screen.line(messages.text("up.none"));
+        return 3;
+      }
+      UpControl.ScenarioReply reply = control.get().ask(name);
+      if (reply.done()) {
+        screen.line(story(ScenarioFiles.read(name)));
+      }
+      screen.line(reply.text());
+      return reply.done() ? 0 : 1;
+    } catch (IOException e) {
+      screen.line(messages.text("up.none"));
+      return 3;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return 1;
+    }
+  }
+
+  private int listFor(String unknown) {
+    boolean asked = unknown.equals("list");
+    if (!asked) {
+      screen.line(messages.text("scenario.unknown", unknown));
+    }
+    list(_ -> true);
+    return asked ? 0 : 2;
   }
 
   /** A signal leaves the cursor behind what the terminal echoed of it. */

@@ -4,6 +4,7 @@ import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.library.FileWatch;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,6 +51,11 @@ public enum Application {
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} when it is not there
    */
   public ChildProcess launch(Place place) {
+    return launch(place, false);
+  }
+
+  /** The same; a starter may follow the files in its folders of runbooks. */
+  public ChildProcess launch(Place place, boolean reloadsRunbooks) {
     List<String> options =
         new ArrayList<>(
             List.of(
@@ -60,6 +66,7 @@ public enum Application {
                 "-XX:TrimNativeHeapInterval=5000",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1"));
+    options.add("-D" + FileWatch.RELOAD + "=" + reloadsRunbooks);
     options.addAll(place.installation().archiving(program, place.environment()));
     options.addAll(List.of("-Xlog:cds=off", "-Xlog:cds+dynamic=off"));
     List<String> command = new ArrayList<>(place.installation().command(program, options));

@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxContacts;
 import dev.tasuki.sandbox.aws.FakeAws;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -60,6 +62,18 @@ final class ArrangedScenario {
                         kind.status()));
     scenario.arrange().forEach(step -> arrange(step, values));
     control();
+  }
+
+  /** The alert that it fires, with its values; empty if a user starts the runbook. */
+  Optional<JsonNode> alert() {
+    Optional<JsonNode> alert = scenario.alert().map(values::fill);
+    alert
+        .filter(written -> written.path("source").asText("alertmanager").equals("alertmanager"))
+        .map(written -> written.withObject("/labels"))
+        .ifPresent(
+            labels ->
+                labels.putIfAbsent("cluster", TextNode.valueOf(values.sandbox().clusterName())));
+    return alert;
   }
 
   /** Removes what would disturb the next scenario. */

@@ -1,7 +1,6 @@
 package dev.tasuki.sandbox.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.record.Mode;
@@ -137,10 +136,7 @@ final class ScenarioRun {
           filled(scenario.params()),
           "diagnose");
     }
-    JsonNode written = arranged.values().fill(scenario.alert().get());
-    if (written.path("source").asText("alertmanager").equals("alertmanager")) {
-      written.withObject("/labels").putIfAbsent("cluster", TextNode.valueOf(sandbox.clusterName()));
-    }
+    JsonNode written = arranged.alert().orElseThrow();
     RunbookTestAlert alert = ScenarioFiles.alert(written);
     firing = Optional.of(alert);
     audience.tell("fires", written.path("name").asText(), alert.source());

@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.base.Suppliers;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.runbook.check.CheckedRunbook;
@@ -18,6 +19,8 @@ import java.nio.file.Files;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -39,6 +42,16 @@ public final class ScenarioSandbox implements AutoCloseable {
   private final Sandbox sandbox;
   private final ScenarioServers servers;
   private final String usual;
+  private final Supplier<List<String>> shippedGroups =
+      Suppliers.memoize(
+          () ->
+              shipped().stream()
+                  .flatMap(runbook -> GROUP.matcher(Json.write(runbook.pin())).results())
+                  .map(found -> found.group(1))
+                  .distinct()
+                  .toList());
+  private UnaryOperator<ObjectNode> adjusted = UnaryOperator.identity();
+  private Optional<? extends JsonNode> ofScenario = Optional.empty();
   private String running = "";
   private int round;
 
@@ -48,6 +61,11 @@ public final class ScenarioSandbox implements AutoCloseable {
    * @param monitoring whether Prometheus and Alertmanager are the real ones
    */
   public ScenarioSandbox(SandboxOptions options, boolean monitoring) throws IOException {
+    this(options, monitoring, true);
+  }
+
+  ScenarioSandbox(SandboxOptions options, boolean monitoring, boolean leastRights)
+      throws IOException {
     sandbox = Sandbox.prepare(options);
     servers =
         new ScenarioServers(
@@ -59,7 +77,9 @@ public final class ScenarioSandbox implements AutoCloseable {
       if (monitoring) {
         servers.startMonitoring();
       }
-      allow(shipped());
+      if (leastRights) {
+        allow(shipped());
+      }
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
@@ -83,13 +103,28 @@ public final class ScenarioSandbox implements AutoCloseable {
     String number = Integer.toString(++round);
     FailureScenario scenario =
         ScenarioFiles.read(name, key -> key.equals("ROUND") ? number : servers.placeholder(key));
-    runWith(configuration(scenario.configuration()));
+    ofScenario = scenario.configuration();
+    runWith(configuration(ofScenario));
     return scenario;
   }
 
   /** Has worker and starter run with all shipped runbooks, for runs that follow no scenario. */
   public void startApplications() throws IOException {
     runWith(configuration(Optional.empty()));
+  }
+
+  ScenarioServers servers() {
+    return servers;
+  }
+
+  /** Changes every configuration from now on. Running applications reload what they can. */
+  void adjust(UnaryOperator<ObjectNode> change) throws IOException {
+    adjusted = change;
+    String wanted = configuration(ofScenario);
+    if (!wanted.equals(running)) {
+      Files.writeString(sandbox.configuration(), wanted);
+      running = running.isEmpty() ? "" : wanted;
+    }
   }
 
   private void runWith(String wanted) throws IOException {
@@ -133,11 +168,7 @@ public final class ScenarioSandbox implements AutoCloseable {
   private String configuration(Optional<? extends JsonNode> more) throws IOException {
     ObjectNode all = (ObjectNode) ScenarioFiles.tree("tasuki.yml", usual);
     all.remove("shipped");
-    Stream.concat(
-            Stream.of(DemoPerson.ON_CALL),
-            shipped().stream()
-                .flatMap(runbook -> GROUP.matcher(Json.write(runbook.pin())).results())
-                .map(found -> found.group(1)))
+    Stream.concat(Stream.of(DemoPerson.ON_CALL), shippedGroups.get().stream())
         .forEach(
             group ->
                 all.withObject("/people/groups")
@@ -152,7 +183,9 @@ public final class ScenarioSandbox implements AutoCloseable {
       merging.readValue(more.get());
     }
     // By its first line the folder is known as a sandbox's.
-    return usual.lines().findFirst().orElseThrow() + "\n" + YamlWriter.write(Json.tree(all));
+    return usual.lines().findFirst().orElseThrow()
+        + "\n"
+        + YamlWriter.write(Json.tree(adjusted.apply(all)));
   }
 
   private static Collection<CheckedRunbook> shipped() {

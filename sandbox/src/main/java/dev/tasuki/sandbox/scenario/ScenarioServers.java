@@ -65,6 +65,9 @@ final class ScenarioServers implements AutoCloseable {
   }
 
   void startMonitoring() throws IOException {
+    if (monitoring) {
+      return;
+    }
     Path folder = sandbox.folder().toAbsolutePath();
     String scraping =
         """

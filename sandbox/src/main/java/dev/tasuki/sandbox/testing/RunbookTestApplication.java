@@ -4,6 +4,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.library.FileWatch;
 import dev.tasuki.sandbox.testing.result.CaseResult;
 import dev.tasuki.sandbox.testing.result.Coverage;
 import dev.tasuki.sandbox.testing.result.FileResult;

@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.runbook.library.FileWatch;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

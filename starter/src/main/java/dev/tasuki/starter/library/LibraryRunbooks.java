@@ -5,8 +5,11 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.library.BundleOrigin;
+import dev.tasuki.runbook.library.FileWatch;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.values.problem.ProblemRenderer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +38,8 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   private final CompletableFuture<RunbookSnapshot> first;
   private final Optional<BundleWatch> watch;
   private final ScheduledExecutorService looking;
+  private final Optional<FileWatch> folders;
+  private final Runnable again;
   private List<Object> checkedAgainst;
   private volatile Consumer<BundleOrigin> listener = _ -> {};
   private volatile Optional<RunbookSnapshot> replaced = Optional.empty();
@@ -43,9 +48,12 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
       Supplier<Library> library,
       TasukiConfiguration configuration,
       Optional<BundleWatch> watch,
+      Optional<FileWatch> folders,
       Duration betweenLooks) {
     Locale language = configuration.language();
     this.checkedAgainst = basis(configuration);
+    this.folders = folders;
+    this.again = () -> checkAgain(library, configuration);
     Executor once = command -> Thread.ofPlatform().name("library").daemon().start(command);
     this.first = CompletableFuture.supplyAsync(() -> read(library, language), once);
     var _ =
@@ -59,9 +67,7 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
     this.looking =
         new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().name("tasuki-bundle").daemon().factory());
-    var _ =
-        looking.scheduleWithFixedDelay(
-            () -> checkAgain(library, configuration), 1, 1, TimeUnit.SECONDS);
+    var _ = looking.scheduleWithFixedDelay(again, 1, 1, TimeUnit.SECONDS);
     watch.ifPresent(
         bundle -> {
           var _ =
@@ -87,6 +93,7 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
           () -> Library.load(configuration, StandardCatalogue.get()),
           configuration,
           Optional.empty(),
+          Optional.empty(),
           betweenLooks);
     }
     Path file = configuration.bundle().get();
@@ -96,7 +103,25 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
         () -> Library.load(watch.inForce(), StandardCatalogue.get(), configuration),
         configuration,
         Optional.of(watch),
+        Optional.empty(),
         betweenLooks);
+  }
+
+  /**
+   * For the sandbox: loads the configured folders, and again whenever a file in them changes. A
+   * runbook that an edit breaks stays as it was.
+   */
+  public static LibraryRunbooks following(TasukiConfiguration configuration) {
+    try {
+      return new LibraryRunbooks(
+          () -> Library.load(configuration, StandardCatalogue.get()),
+          configuration,
+          Optional.empty(),
+          Optional.of(new FileWatch(configuration.runbooks())),
+          Duration.ZERO);
+    } catch (IOException e) {
+      throw new UncheckedIOException("the folders of the runbooks cannot be read", e);
+    }
   }
 
   private static void warnUnreviewed(TasukiConfiguration configuration) {
@@ -158,6 +183,8 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   }
 
   private RunbookSnapshot current() {
+    // Who starts a runbook right after saving it must not get the version before.
+    folders.ifPresent(_ -> again.run());
     return replaced.orElseGet(first::join);
   }
 
@@ -172,16 +199,25 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
   }
 
   /** After a reload of tasuki.yml, the runbooks are what a restart would make them. */
-  private void checkAgain(Supplier<Library> library, TasukiConfiguration configuration) {
-    List<Object> basis = basis(configuration);
-    if (!first.isDone() || basis.equals(checkedAgainst)) {
+  private synchronized void checkAgain(
+      Supplier<Library> library, TasukiConfiguration configuration) {
+    if (!first.isDone()) {
       return;
     }
-    checkedAgainst = basis;
     try {
-      replaced = Optional.of(read(library, configuration.language()));
-    } catch (RuntimeException e) {
-      LOG.error("the runbooks cannot be checked against the new tasuki.yml; the old ones stay", e);
+      List<Object> basis = basis(configuration);
+      boolean edited = folders.isPresent() && folders.get().changed().isPresent();
+      if (edited || !basis.equals(checkedAgainst)) {
+        checkedAgainst = basis;
+        RunbookSnapshot next = read(library, configuration.language());
+        replaced =
+            Optional.of(
+                folders.isPresent() && loaded()
+                    ? next.keepingBroken(replaced.orElseGet(first::join))
+                    : next);
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.error("the runbooks cannot be loaded again; the old ones stay", e);
     }
   }
 

@@ -18,11 +18,14 @@ import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.starter.library.StartableRunbook.Fitted;
 import dev.tasuki.starter.library.StartableRunbook.TriggerMatch;
 import dev.tasuki.starter.library.StartableRunbook.Triggered;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -69,6 +72,30 @@ public record RunbookSnapshot(
             });
     return new RunbookSnapshot(
         runbooks, library.bundle(), RunbooksCheckup.leftOut(library, Locale.ENGLISH));
+  }
+
+  /** With the earlier version of each runbook whose file is still there, but no longer loads. */
+  RunbookSnapshot keepingBroken(RunbookSnapshot earlier) {
+    if (leftOut.isEmpty()) {
+      return this;
+    }
+    Set<String> sound =
+        runbooks.values().stream().map(RunbookSnapshot::file).collect(Collectors.toSet());
+    SortedMap<String, StartableRunbook> all = new TreeMap<>(runbooks);
+    earlier.runbooks.forEach(
+        (id, runbook) -> {
+          String file = file(runbook);
+          if (Library.isShipped(file)) {
+            all.putIfAbsent(id, runbook);
+          } else if (!sound.contains(file) && Files.exists(Path.of(file))) {
+            all.put(id, runbook);
+          }
+        });
+    return new RunbookSnapshot(all, bundle, leftOut);
+  }
+
+  private static String file(StartableRunbook runbook) {
+    return runbook.source().orElseThrow().source().file();
   }
 
   /** Translated and pinned once: each alert asks every runbook. */

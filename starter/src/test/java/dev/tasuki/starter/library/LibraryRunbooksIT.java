@@ -134,6 +134,29 @@ class LibraryRunbooksIT {
   }
 
   @Test
+  void aFollowedFolderIsReadAgainAndARunbookThatAnEditBreaksStaysAsItWas() throws IOException {
+    Path own = Files.createDirectory(folder.resolve("own"));
+    Path mine = Files.writeString(own.resolve("mine.yaml"), runbook("mine", "First"));
+    try (LibraryRunbooks runbooks =
+        LibraryRunbooks.following(configuration("runbooks: [own]\nshipped: []\n"))) {
+      assertThat(runbooks.get("mine").definition().title()).isEqualTo("First");
+
+      Files.writeString(mine, runbook("mine", "Second"));
+      assertThat(runbooks.get("mine").definition().title()).isEqualTo("Second");
+
+      Files.writeString(mine, runbook("mine", "[Third"));
+      Files.writeString(own.resolve("other.yaml"), runbook("other", "Other"));
+      assertThat(runbooks.all())
+          .extracting(one -> one.definition().title())
+          .containsExactly("Second", "Other");
+      assertThat(runbooks.leftOut()).singleElement().asString().contains("mine.yaml");
+
+      Files.delete(mine);
+      assertThat(runbooks.find("mine")).isEmpty();
+    }
+  }
+
+  @Test
   void aBundleIsInForceOnceItIsLoaded() throws IOException {
     lay(bundle("first", REVIEWER, runbook("mine", "Mine")));
     try (LibraryRunbooks runbooks = LibraryRunbooks.load(bundled(), NEVER)) {

@@ -1,8 +1,9 @@
-package dev.tasuki.sandbox.testing;
+package dev.tasuki.runbook.library;
 
-import dev.tasuki.runbook.library.Library;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -13,7 +14,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Notices that a YAML file was written, made or removed. */
-final class FileWatch {
+public final class FileWatch {
+  /** The system property by which {@code tasuki up} has its starter follow the folders. */
+  public static final String RELOAD = "tasuki.reload-runbooks";
+
   private static final Duration PAUSE = Duration.ofMillis(300);
   private static final int DEEPEST = 5;
 
@@ -25,7 +29,7 @@ final class FileWatch {
    *
    * @param paths folders, or files whose folder is watched
    */
-  FileWatch(List<Path> paths) throws IOException {
+  public FileWatch(List<Path> paths) throws IOException {
     this.roots =
         paths.stream()
             .map(Path::toAbsolutePath)
@@ -37,7 +41,7 @@ final class FileWatch {
   }
 
   /** Waits for the first change since the last; nothing when this thread is interrupted. */
-  Optional<Path> await() throws IOException {
+  public Optional<Path> await() throws IOException {
     while (true) {
       Optional<Path> changed = changed();
       if (changed.isPresent()) {
@@ -53,7 +57,7 @@ final class FileWatch {
   }
 
   /** A file that changed since the last look. */
-  Optional<Path> changed() throws IOException {
+  public Optional<Path> changed() throws IOException {
     SortedMap<Path, FileTime> now = look();
     SortedMap<Path, FileTime> before = known;
     known = now;
@@ -70,6 +74,12 @@ final class FileWatch {
       try (Stream<Path> found = Files.walk(root, DEEPEST)) {
         for (Path file : found.filter(Library::isYaml).toList()) {
           files.put(file, Files.getLastModifiedTime(file));
+        }
+      } catch (NoSuchFileException goneMeanwhile) {
+        // Editors replace files; what is missing now counts as a change, and again when it is back.
+      } catch (UncheckedIOException e) {
+        if (!(e.getCause() instanceof NoSuchFileException)) {
+          throw e.getCause();
         }
       }
     }

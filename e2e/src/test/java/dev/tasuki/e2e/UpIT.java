@@ -1,0 +1,129 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.sandbox.process.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The page "Your first runbook" and then a scenario and a drill, as a new user types them. */
+@OnlyInKillMatrix
+@Timeout(800)
+final class UpIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(4);
+  private static final String DRILL =
+      """
+      drill: first
+      objective: Find the sandbox's incident
+      target: prod-a
+      abort-word: sunflower
+      injects: [{ at: 0s, alert: { title: Checkout is slow } }]
+      """;
+
+  @TempDir Path folder;
+  private final Map<String, String> exported = new TreeMap<>(Map.of("COLUMNS", "80"));
+
+  private String tasuki(String... arguments) {
+    Cli.Said said = Cli.run(List.of(arguments), exported);
+    assertThat(said.code()).as("%s: %s", List.of(arguments), said.text()).isZero();
+    return said.text();
+  }
+
+  private String printed() {
+    try {
+      return Files.readString(folder.resolve("up.log"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String found(String pattern, String text) {
+    Matcher matcher = Pattern.compile(pattern).matcher(text);
+    assertThat(matcher.find()).as("%s in %s", pattern, text).isTrue();
+    return matcher.group(1);
+  }
+
+  @Test
+  void aRunbookGoesFromNewThroughATestToARunInTheSandbox() throws Exception {
+    Path runbooks = folder.resolve("runbooks");
+    writeAndTest(runbooks);
+    Process up =
+        Cli.command(List.of("up", "--runbooks", runbooks.toString()), Map.of())
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("up.log").toFile())
+            .start();
+    try {
+      var _ = Await.until(PATIENCE, () -> !up.isAlive() || printed().contains("Ctrl-C"));
+      exported.put("TASUKI_SERVER", found("export TASUKI_SERVER=(\\S+)", printed()));
+      exported.put(
+          "TASUKI_TOKEN",
+          Files.readString(Path.of(found("export TASUKI_TOKEN=\\$\\(cat (.*)\\)", printed()))));
+      editAndRun(runbooks.resolve("node-drain.yaml"));
+
+      assertThat(tasuki("up", "scenario", "node")).contains("tasuki show node-replace:prod-a:");
+      assertThat(Cli.run(List.of("up", "scenario", "crashloop"), exported).text())
+          .contains("tasuki up --kubernetes real");
+      tasuki("drill", "start", Files.writeString(folder.resolve("drill.yaml"), DRILL).toString());
+      assertThat(Await.until(PATIENCE, () -> tasuki("incident", "list").contains("Checkout")))
+          .isTrue();
+    } finally {
+      List<ProcessHandle> parts =
+          Stream.concat(Stream.of(up.toHandle()), up.descendants()).toList();
+      parts.forEach(ProcessHandle::destroyForcibly);
+      parts.forEach(part -> part.onExit().join());
+    }
+  }
+
+  private void writeAndTest(Path runbooks) throws IOException {
+    List<String> blocks =
+        Pattern.compile("(?s)```yaml\n(.*?)```")
+            .matcher(Files.readString(SharedSandbox.home().resolve("docs/start/first-runbook.md")))
+            .results()
+            .map(block -> block.group(1))
+            .toList();
+    tasuki("new", "node-drain", "--folder", runbooks.toString());
+    Files.writeString(
+        runbooks.resolve("node-drain.yaml"), String.join("", blocks.subList(0, blocks.size() - 1)));
+    Files.writeString(runbooks.resolve("node-drain.test.yaml"), blocks.getLast());
+    assertThat(tasuki("check", runbooks.toString())).contains("no problems");
+    tasuki("test", runbooks.toString());
+  }
+
+  private void editAndRun(Path runbook) throws IOException {
+    String node = found("has the nodes ([^,]+),", printed());
+    Files.writeString(runbook, Files.readString(runbook).replace("Evict everything", "Move all"));
+    assertThat(tasuki("plan", "node-drain", "-p", "node=" + node)).contains("Move all");
+    Files.writeString(runbook, Files.readString(runbook) + "  - id: [half\n");
+    assertThat(Await.until(PATIENCE, () -> printed().contains("Correct these errors"))).isTrue();
+    assertThat(printed())
+        .containsPattern("node-drain.yaml:\\d+:9: error")
+        .doesNotContain("node-drain.test.yaml");
+
+    String run =
+        found(
+            "Started (\\S+)",
+            tasuki("start", "node-drain", "-p", "node=" + node, "--mode", "execute", "--yes"));
+    assertThat(
+            Await.until(
+                PATIENCE, () -> Cli.run(List.of("show", run), exported).text().contains("Digest")))
+        .isTrue();
+    String digest = found("Digest +(\\w+)", tasuki("show", run));
+    tasuki(
+        "approve", run, "--digest", digest, "--credentials", found("a token +(\\S+)", printed()));
+    assertThat(tasuki("show", run, "--watch").lines())
+        .anyMatch(row -> row.contains("[done]"))
+        .allMatch(row -> row.length() <= 80 || row.strip().matches("http://\\S+"));
+  }
+}

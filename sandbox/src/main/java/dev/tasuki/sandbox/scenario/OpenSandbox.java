@@ -1,0 +1,160 @@
+package dev.tasuki.sandbox.scenario;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.runbook.testing.RunbookTestAlert;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.SandboxOptions.Cluster;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The sandbox of {@code tasuki up}: it has a user's runbooks, allows drills, and brings failures
+ * about that the user then responds to.
+ */
+public final class OpenSandbox implements AutoCloseable {
+  /** The one scenario on a cluster that the fake cluster can do too. */
+  private static final String NODE = "node";
+
+  /** Production cannot be marked for drills. */
+  private static final String DRILLS =
+      """
+      clusters: { prod-a: { environment: test, drills: true } }
+      accounts: { prod: { environment: test, drills: true } }
+      people: { groups: { "@drill-organisers": [hanako, taro] } }
+      drills: { organisers: "@drill-organisers" }
+      """;
+
+  private final ScenarioSandbox scenarios;
+  private final Cluster cluster;
+  private final List<Path> folders;
+  private Optional<ArrangedScenario> arranged = Optional.empty();
+  private Optional<RunbookTestAlert> firing = Optional.empty();
+
+  /**
+   * A failure that is there now.
+   *
+   * @param runs that its alert started; none if it has no alert
+   * @param parameters that a user gives the runbook, beside those of the alert
+   */
+  public record Failure(
+      String runbook, String target, List<String> runs, SortedMap<String, Object> parameters) {}
+
+  /** Starts all but worker and starter. */
+  public OpenSandbox(SandboxOptions options, List<Path> folders) throws IOException {
+    this.cluster = options.cluster();
+    this.folders = List.copyOf(folders);
+    this.scenarios = new ScenarioSandbox(options, false, false);
+    sandbox().reloadRunbooks();
+  }
+
+  public Sandbox sandbox() {
+    return scenarios.sandbox();
+  }
+
+  /** Writes {@code tasuki.yml}. Each of these groups that it lacks gets all of the users. */
+  public synchronized void configure(Collection<String> groups) throws IOException {
+    scenarios.adjust(all -> adjusted(all, groups));
+  }
+
+  public synchronized void startApplications() throws IOException {
+    scenarios.startApplications();
+  }
+
+  private ObjectNode adjusted(ObjectNode all, Collection<String> groups) {
+    try {
+      all.withObject("/people/groups").remove("@drill-organisers");
+      Json.mapper().readerForUpdating(all).readValue(ScenarioFiles.tree("tasuki.yml", DRILLS));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    folders.forEach(folder -> all.withArray("/runbooks").add(folder.toString()));
+    ObjectNode known = all.withObject("/people/groups");
+    groups.stream()
+        .filter(group -> !known.has(group))
+        .forEach(
+            group ->
+                known
+                    .putArray(group)
+                    .add(DemoPerson.HANAKO)
+                    .add(DemoPerson.TARO)
+                    .add(DemoPerson.JIRO));
+    return all;
+  }
+
+  /** The kind of cluster that a scenario needs, if it does not run on this one. */
+  public static Optional<Cluster> needed(String name, Cluster cluster) {
+    FailureScenario scenario = ScenarioFiles.read(name);
+    if (name.equals(NODE) || !(scenario.containers() || scenario.usesCluster())) {
+      return Optional.empty();
+    }
+    return Optional.of(scenario.containers() ? Cluster.CONTAINERS : Cluster.REAL)
+        .filter(needed -> needed != cluster);
+  }
+
+  /** Brings a scenario about and fires its alert. The one before it is no longer simulated. */
+  public synchronized Failure bringAbout(String name) throws IOException {
+    arranged.filter(before -> before.unmended().isEmpty()).ifPresent(ArrangedScenario::tidyUp);
+    arranged = Optional.empty();
+    resolve();
+    FailureScenario written = ScenarioFiles.read(name);
+    String target = written.target().orElse(sandbox().clusterName());
+    if (name.equals(NODE) && cluster != Cluster.REAL) {
+      String alert =
+          """
+          name: KubeNodeNotReady
+          labels: { node: "%s", cluster: "%s", severity: warning }
+          annotations: { tasuki_patience: 5s, tasuki_steady: 5s }
+          """
+              .formatted(sandbox().makeNodeUnhealthy(), target);
+      return new Failure(
+          written.runbook(), target, fire(ScenarioFiles.tree(name, alert)), new TreeMap<>());
+    }
+    if (!written.metrics().isEmpty()) {
+      scenarios.servers().startMonitoring();
+    }
+    FailureScenario scenario = scenarios.prepare(name);
+    ArrangedScenario now = new ArrangedScenario(sandbox(), scenario);
+    now.bringAbout();
+    scenarios.servers().serve(now);
+    arranged = Optional.of(now);
+    return new Failure(
+        scenario.runbook(),
+        target,
+        now.alert().map(this::fire).orElse(List.of()),
+        scenario.params().map(now.values()::fill).map(Json::tree).orElseGet(TreeMap::new));
+  }
+
+  /** Lets the scenario's controllers act once, and resolves its alert when the failure is gone. */
+  public synchronized void keepGoing() {
+    scenarios.servers().check();
+    arranged.ifPresent(ArrangedScenario::control);
+    if (firing.isPresent() && arranged.filter(now -> now.unmended().isEmpty()).isPresent()) {
+      resolve();
+    }
+  }
+
+  private List<String> fire(JsonNode written) {
+    firing = Optional.of(ScenarioFiles.alert(written));
+    return scenarios.servers().fire(firing.get());
+  }
+
+  private void resolve() {
+    firing.ifPresent(scenarios.servers()::resolve);
+    firing = Optional.empty();
+  }
+
+  @Override
+  public void close() throws IOException {
+    scenarios.close();
+  }
+}
