@@ -210,7 +210,7 @@ final class GateTest {
     world.approve(World.HANAKO).askedAt("act", 2);
     world.refused(old, RunbookError.QUESTION_CHANGED);
     assertThat(world.refusal(old))
-        .contains("revision 1", "open is revision 2")
+        .contains("revision 1", "now revision 2")
         .contains("\nwas: drain uid = \"u1\"")
         .contains("\nis: drain uid = \"u2\"");
   }

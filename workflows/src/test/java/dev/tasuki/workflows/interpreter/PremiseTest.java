@@ -181,6 +181,8 @@ final class PremiseTest {
         .containsExactly("the alert KubeNodeNotReady is resolved since 2026-11-22T09:00:00Z");
     assertThat(world.view().wrong()).contains("is resolved since 2026-11-22T09:00:00Z");
     world.refused(before, RunbookError.QUESTION_CHANGED);
+    assertThat(world.refusal(before))
+        .contains("revision 1, now revision 2", "\nis: the alert KubeNodeNotReady is resolved");
     still(world, 3).approve(World.TARO).hasRan("cordon", "drain").ended(RunState.DONE);
   }
 

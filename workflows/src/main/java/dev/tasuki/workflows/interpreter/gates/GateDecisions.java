@@ -113,11 +113,12 @@ final class GateDecisions {
 
   private RunbookException changed(DecisionRecord decision, GateMemory gate) {
     List<String> now = gate.asked.getOrDefault(gate.revision, List.of());
+    // Revisions that cover the same changes have the same digest.
     Integer shown =
         gate.digests.entrySet().stream()
             .filter(e -> e.getValue().equals(decision.digest()))
             .map(e -> e.getKey())
-            .reduce((_, last) -> last)
+            .reduce((one, later) -> one == decision.revision() ? one : later)
             .orElse(decision.revision());
     List<String> then = gate.asked.getOrDefault(shown, List.of());
     List<Text> differing = new ArrayList<>();
@@ -127,12 +128,13 @@ final class GateDecisions {
     now.stream()
         .filter(l -> !then.contains(l))
         .forEach(l -> differing.add(Text.of("is", gate.askedText(l))));
-    Text what =
+    List<Text> lines =
+        new ArrayList<>(
+            ShortList.ofTexts(differing.isEmpty() ? gate.differences() : differing, DIFFERENCES));
+    lines.addFirst(
         gate.asked.containsKey(shown) && shown != gate.revision
-            ? Text.of("decision-about-revision", shown)
-            : Text.of("decision-about-another");
-    List<Text> lines = new ArrayList<>(ShortList.ofTexts(differing, DIFFERENCES));
-    lines.addFirst(Text.of("open-revision-look-at", what, gate.revision));
+            ? Text.of("refused.outdated", shown, gate.revision)
+            : Text.of("open-revision-look-at", Text.of("decision-about-another"), gate.revision));
     return new RunbookException(RunbookError.QUESTION_CHANGED, Text.join("\n", lines));
   }
 
