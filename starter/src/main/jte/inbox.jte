@@ -29,6 +29,7 @@
             </p>
           </div>
           <div class="end">
+            @if(item.byAgent())@template.parts.badge(tone = Tone.HELD, label = words.text("agent"))@endif
             @if(!item.risk().isEmpty())@template.parts.badge(tone = Tone.ofRisk(item.risk()), label = words.risk(item.risk()))@endif
             <span class="muted">@template.parts.time(words = words, at = item.since(), ago = true)</span>
           </div>

@@ -10,7 +10,7 @@
 !{var words = visit.words(); var incident = page.incident();}
 @template.parts.layout(visit = visit, title = incident.id() + " " + incident.opening().title(), section = "incidents", every = incident.closed().isPresent() ? 0 : 4, body = @`
   @template.incident.head(words = words, incident = incident, report = false)
-  <div class="columns">
+  <div class="columns aside-between">
     <div class="stack">
       <section class="card">
         <div id="state" class="pad stack" data-live>@template.incident.state(words = words, incident = incident)</div>
@@ -19,17 +19,6 @@
         @endif
       </section>
       <div id="work" class="stack" data-live>@template.incident.work(visit = visit, page = page)</div>
-      <section class="card" id="timeline" data-live>
-        <h2>${words.text("incident.timeline")}</h2>
-        <ol class="timeline">
-          @for(var entry : incident.log().reversed())
-            <li class="${IncidentScreen.leads(entry) ? "leads" : null}">
-              @template.parts.time(words = words, at = entry.at())
-              <p class="written">${LocalTimes.in(IncidentWords.entry(entry, incident.runs(), words.language()), words.zone())}</p>
-            </li>
-          @endfor
-        </ol>
-      </section>
     </div>
     <aside class="stack">
       <section class="card pad stack" id="facts" data-live>
@@ -59,5 +48,16 @@
       </section>
       <div id="more" data-live>@template.parts.actions(visit = visit, forms = page.more(), style = "listed card")</div>
     </aside>
+    <section class="card" id="timeline" data-live>
+      <h2>${words.text("incident.timeline")}</h2>
+      <ol class="timeline">
+        @for(var entry : incident.log().reversed())
+          <li class="${IncidentScreen.leads(entry) ? "leads" : null}">
+            @template.parts.time(words = words, at = entry.at())
+            <p class="written">${LocalTimes.in(IncidentWords.entry(entry, incident.runs(), words.language()), words.zone())}</p>
+          </li>
+        @endfor
+      </ol>
+    </section>
   </div>
 `)

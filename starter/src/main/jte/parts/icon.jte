@@ -1,3 +1,3 @@
 @param String name
 @param String tone = ""
-<svg class="icon ${name.equals("spin") ? "turning" : ""} ${tone}" aria-hidden="true"><use href="#${name}"/></svg>
+<svg class="icon ${name.equals("spin") ? "turning" : ""} ${tone}" aria-hidden="true"><use href="#icon-${name}"/></svg>

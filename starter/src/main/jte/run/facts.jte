@@ -8,6 +8,9 @@
 <section class="card pad stack">
   <dl class="properties">
     <dt>${words.text("runbook")}</dt><dd><a href="${Addresses.runbook(run.runbook())}">${run.runbook()}</a></dd>
+    @if(page.parent().isPresent())
+      <dt>${words.text("run.parent")}</dt><dd><a href="${Addresses.run(page.parent().get())}">${words.text("run.parent.open")}</a></dd>
+    @endif
     @if(page.incident().isPresent())
       <dt>${words.text("incident")}</dt><dd><a href="${Addresses.incident(page.incident().get())}">${page.incident().get()}</a></dd>
     @endif
@@ -18,8 +21,6 @@
       !{var alert = run.alert().get();}
       <dt>${words.text("alert")}</dt>
       <dd>@if(Addresses.isWeb(alert.link()))<a href="${alert.link()}" rel="noreferrer">${alert.name()}</a>@else${alert.name()}@endif</dd>
-    @elseif(!run.reason().isEmpty())
-      <dt>${words.text("reason")}</dt><dd>${run.reason()}</dd>
     @endif
     @for(var lock : run.locks())
       <dt>${words.text("lock")}</dt>

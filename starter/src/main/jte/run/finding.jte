@@ -5,8 +5,19 @@
 @param RunScreen page
 !{var words = visit.words(); var run = page.run();}
 !{var tells = !run.state().ended() && page.shown().isEmpty();}
-@if(!run.wrong().isEmpty() || run.state().ended() || tells || !page.next().isEmpty())
+@if(run.agent().isPresent() || page.reason().isPresent() || !run.wrong().isEmpty() || run.state().ended() || tells || !page.next().isEmpty())
   <section class="card pad summary">
+    @if(run.agent().isPresent())
+      <div class="banner held">
+        <div>
+          <p><strong>${words.text("agent.about", run.agent().get())}</strong> ${words.text("agent.reason")}</p>
+          <blockquote class="written">${run.reason()}</blockquote>
+        </div>
+      </div>
+    @endif
+    @if(page.reason().isPresent())
+      <div><h2>${words.text("reason")}</h2><p class="written">${page.reason().get()}</p></div>
+    @endif
     @if(!run.wrong().isEmpty())
       <div><h2>${words.text("run.finding")}</h2><p class="written">${words.said(run.wrongText())}</p></div>
     @endif

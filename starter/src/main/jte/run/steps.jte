@@ -1,5 +1,5 @@
+@import dev.tasuki.starter.console.Addresses
 @import dev.tasuki.runs.view.StepState
-@import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Words
 @import dev.tasuki.starter.console.run.RunScreen
 @param Words words
@@ -8,12 +8,12 @@
   <h2>${words.text("run.steps")}</h2>
   <ol class="steps">
     @for(var row : page.steps())
-      !{var step = row.step(); var tone = Tone.of(step.state()); var state = words.ofRuns("step." + step.state().word());}
+      !{var step = row.step(); var tone = row.tone(page.run()); var state = words.ofRuns("step." + step.state().word());}
       <li class="depth-${Math.min(step.depth(), 4)} ${row.took().isEmpty() ? "muted" : ""}">
         <span class="state" role="img" aria-label="${state}" title="${state}">@template.parts.icon(name = tone.icon(), tone = tone.style())</span>
         <div class="grow">
-          <p title="${step.action()}">${row.title()}</p>
-          @if(!step.detail().isEmpty() && step.state() != StepState.SKIPPED)<p class="muted detail">${words.said(step.detailText())}</p>@endif
+          <p title="${step.action()}">@if(row.child().isPresent())<a href="${Addresses.run(row.child().get())}">${row.title()}</a>@else${row.title()}@endif</p>
+          @if(!step.detail().isEmpty() && step.state() != StepState.SKIPPED)<p class="muted detail">${row.detail(words)}</p>@endif
           @if(step.attempts() > 1)<p class="muted detail">${words.ofRuns("step.attempts", step.attempts())}</p>@endif
         </div>
         <svg class="bar ${tone.style()}" viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true"><rect x="${row.from()}" width="${row.width()}" height="10"/></svg>

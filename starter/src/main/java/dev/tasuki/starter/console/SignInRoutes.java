@@ -31,7 +31,10 @@ import java.util.regex.Pattern;
 final class SignInRoutes {
   private static final Duration SIGNING_IN = Duration.ofMinutes(10);
   private static final Pattern OWN_PAGE =
-      Pattern.compile(ConsoleLinks.ROOT + "([/?](?:[\\w/?&=.:*+~@-]|%\\p{XDigit}{2})*+)?");
+      Pattern.compile(
+          "(?![^?]*/(?:\\.|%2[eE]){2})"
+              + ConsoleLinks.ROOT
+              + "([/?](?:[\\w/?&=.:*+~@-]|%\\p{XDigit}{2})*+)?");
   private static final int LONGEST_ADDRESS = 2_000;
 
   private final Visits visits;

@@ -59,6 +59,18 @@ public final class Words {
     return LocalTimes.in(text, language, zone);
   }
 
+  /** Whether a step can be undone, and why not; without the names of actions. */
+  public String undo(Text undo) {
+    return undo.argumentOf("none", 0)
+        .map(why -> text("undo.none", said(why)))
+        .or(() -> undo.argumentOf("not-needed", 0).map(why -> text("undo.needless", said(why))))
+        .orElseGet(
+            () ->
+                undo.isEmpty() || undo.equals(Text.of("none.2"))
+                    ? text("undo.unknown")
+                    : text("undo.possible"));
+  }
+
   /** The word of a run's state. Whoever writes to Temporal may have made one up. */
   public String state(String word) {
     if (word.equals(IncidentRun.STARTING) || word.equals(IncidentRun.GONE)) {

@@ -29,5 +29,6 @@ public record InboxPage(
       String risk,
       List<String> who,
       Optional<String> incident,
+      boolean byAgent,
       Instant since) {}
 }

@@ -127,7 +127,7 @@ final class InboxRoutes {
     String runbook = titles.of(row.summary().runbook(), visit.words());
     if (known.isEmpty()) {
       boolean held = row.summary().state().equals(RunState.HELD.word());
-      return Optional.of(item(row, held ? "held" : "answer", runbook, runbook, ""));
+      return Optional.of(item(row, known, held ? "held" : "answer", runbook, runbook, ""));
     }
     RunView view = known.get();
     Stream<InboxPage.Item> approvals =
@@ -136,16 +136,17 @@ final class InboxRoutes {
                 it ->
                     item(
                         row,
+                        known,
                         Runs.mayAnswer(person, view, it) ? "approval" : "other-approver",
                         it.ask(),
                         runbook,
                         it.risk()));
     Stream<InboxPage.Item> forms =
         view.forms().stream()
-            .map(it -> item(row, "form", visit.words().said(it.promptText()), runbook, ""));
+            .map(it -> item(row, known, "form", visit.words().said(it.promptText()), runbook, ""));
     Stream<InboxPage.Item> held =
         view.held().stream()
-            .map(it -> item(row, "held", StepRow.title(view, it.path()), runbook, ""));
+            .map(it -> item(row, known, "held", StepRow.title(view, it.path()), runbook, ""));
     return Stream.of(held, approvals, forms)
         .flatMap(items -> items)
         .min(Comparator.comparing(it -> it.kind().equals("other-approver")))
@@ -155,8 +156,8 @@ final class InboxRoutes {
                 isOlder(view, row) ? item(visit, person, row, Optional.empty()) : Optional.empty());
   }
 
-  private static InboxPage.Item item(
-      Row row, String kind, String headline, String runbook, String risk) {
+  private InboxPage.Item item(
+      Row row, Optional<RunView> view, String kind, String headline, String runbook, String risk) {
     List<String> who =
         row.waits().stream().flatMap(wait -> wait.who().stream()).distinct().toList();
     return new InboxPage.Item(
@@ -168,6 +169,8 @@ final class InboxRoutes {
         risk,
         who,
         row.incident(),
+        view.map(it -> it.agent().isPresent())
+            .orElseGet(() -> allowances.isAgent(new Person(row.summary().requester(), List.of()))),
         row.since());
   }
 

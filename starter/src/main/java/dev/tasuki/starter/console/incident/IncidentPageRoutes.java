@@ -169,7 +169,9 @@ final class IncidentPageRoutes {
             forms.first(),
             forms.more(),
             forms.open(),
-            configuration.journal().isPresent()));
+            // Of a restricted incident the journal has only digests.
+            configuration.journal().isPresent()
+                && forms.incident().opening().restrictedTo().isEmpty()));
   }
 
   private Reply report(Visit visit, String id) {

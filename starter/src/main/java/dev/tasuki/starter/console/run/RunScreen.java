@@ -1,5 +1,6 @@
 package dev.tasuki.starter.console.run;
 
+import dev.tasuki.journal.chain.SignedHead;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.console.Reading;
@@ -35,6 +36,17 @@ public record RunScreen(
 
   /** A start that follows from this run. */
   public record Next(String label, String address) {}
+
+  /** The outermost run, if a step of another has started this one. */
+  public Optional<String> parent() {
+    return Optional.of(SignedHead.rootOf(run.id())).filter(root -> !root.equals(run.id()));
+  }
+
+  /** What a member or another system gave as the reason, unless the finding says the same. */
+  public Optional<String> reason() {
+    return Optional.of(run.reasonForExecution())
+        .filter(text -> run.alert().isEmpty() && !run.wrong().contains(text));
+  }
 
   /** The script never swaps one of these for another without telling the reader. */
   public String shown() {

@@ -1,19 +1,30 @@
 package dev.tasuki.starter.console.run;
 
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.starter.console.Tone;
+import dev.tasuki.starter.console.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A step in the timeline of a run.
  *
  * @param from where its bar begins, in thousandths of the run so far
  * @param width of its bar likewise; 0 for a step that has not begun
+ * @param child the id of the run that it has started
  */
-public record StepRow(StepView step, String title, Optional<Duration> took, long from, long width) {
+public record StepRow(
+    StepView step,
+    String title,
+    Optional<Duration> took,
+    long from,
+    long width,
+    Optional<String> child) {
   private static final int WHOLE = 1_000;
   private static final int NARROWEST = 12;
 
@@ -21,7 +32,7 @@ public record StepRow(StepView step, String title, Optional<Duration> took, long
     Instant end = run.ended().orElse(now);
     long total = Math.max(1, Duration.between(run.started(), end).toMillis());
     return StepView.folded(run.steps()).stream()
-        .filter(step -> !step.quiet())
+        .filter(step -> !step.quiet() && !(untitled(step) && step.state() == StepState.SKIPPED))
         .map(
             step -> {
               Optional<Duration> took =
@@ -33,9 +44,36 @@ public record StepRow(StepView step, String title, Optional<Duration> took, long
               long width =
                   took.map(it -> Math.max(NARROWEST, it.toMillis() * WHOLE / total)).orElse(0L);
               return new StepRow(
-                  step, title(step), took, Math.clamp(from, 0, WHOLE - NARROWEST), width);
+                  step,
+                  title(step),
+                  took,
+                  Math.clamp(from, 0, WHOLE - NARROWEST),
+                  width,
+                  child(run, step));
             })
         .toList();
+  }
+
+  /** A wait that ran out is no failure in a run that has gone on from it. */
+  public Tone tone(RunView run) {
+    boolean passed =
+        step.state() == StepState.TIMED_OUT
+            && run.steps().stream()
+                .dropWhile(other -> !other.equals(step))
+                .anyMatch(later -> later.state() == StepState.DONE);
+    return passed && Tone.of(run.state()) != Tone.BAD ? Tone.SKIPPED : Tone.of(step.state());
+  }
+
+  /** What the step says of itself; a run that it has started is called by the step's name. */
+  public String detail(Words words) {
+    String said = words.said(step.detailText());
+    return child.map(id -> said.replace(id, id.substring(id.lastIndexOf(':') + 1))).orElse(said);
+  }
+
+  private static Optional<String> child(RunView run, StepView step) {
+    return Stream.of(step.detail().split(" ", -1))
+        .filter(id -> step.kind().equals("run") && id.startsWith(run.id() + ":"))
+        .findFirst();
   }
 
   /** The title of the step with this path; the path if it has none. */
@@ -47,8 +85,11 @@ public record StepRow(StepView step, String title, Optional<Duration> took, long
         .orElse(path);
   }
 
+  private static boolean untitled(StepView step) {
+    return step.title().isEmpty() || step.title().equals(step.path());
+  }
+
   private static String title(StepView step) {
-    boolean untitled = step.title().isEmpty() || step.title().equals(step.path());
-    return untitled ? step.path().substring(step.path().lastIndexOf('/') + 1) : step.title();
+    return untitled(step) ? step.path().substring(step.path().lastIndexOf('/') + 1) : step.title();
   }
 }

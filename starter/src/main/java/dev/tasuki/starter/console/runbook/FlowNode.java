@@ -57,7 +57,8 @@ public record FlowNode(
               node(
                   "ask", step.title().isEmpty() ? step.words().get(1) : name, "", step, List.of()));
       case FINISH ->
-          List.of(node("end", step.words().get(1), step.words().getFirst(), step, List.of()));
+          List.of(
+              node("end", legible(step.words().get(1)), step.words().getFirst(), step, List.of()));
       case WAIT ->
           List.of(
               node(
@@ -126,6 +127,11 @@ public record FlowNode(
   private static FlowNode node(
       String shape, String label, String word, PlannedStep step, List<FlowNode> inside) {
     return new FlowNode(shape, cut(label), word, step.when().isPresent(), inside);
+  }
+
+  /** Empty for a result that is mostly values, which only a run knows. */
+  private static String legible(String result) {
+    return result.indexOf('…') == result.lastIndexOf('…') ? result : "";
   }
 
   private static String cut(String label) {
