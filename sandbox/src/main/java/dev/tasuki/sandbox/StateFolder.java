@@ -111,6 +111,7 @@ final class StateFolder implements AutoCloseable {
         configuration(),
         yaml(facts, keys)
             + (facts.neighbour() ? "shipped: [node-replace]\n" : "")
+            + (facts.ports().temporalUi() > 0 ? "console: { enabled: true }\n" : "")
             + journal()
             + SandboxContacts.probes(facts.ports())
             + systems
