@@ -90,7 +90,11 @@ final class KeycloakLoginIT {
       no-device-flow: { url: "%1$s", audience: no-device-flow, by-mail: true }
       """
             .formatted(realm);
-    starter = new LoginStarter(folder, issuers);
+    starter =
+        new LoginStarter(
+            folder,
+            issuers,
+            "console: { issuer: plain, client-id: console, client-secret: \"env:CLIENT_SECRET\" }\n");
   }
 
   @AfterAll
@@ -104,6 +108,15 @@ final class KeycloakLoginIT {
   void aMemberLogsIn(String client) throws Exception {
     assertThat(logIn(client, "hanako")).contains("Logged in as hanako");
     assertThat(starter.readWithSessionOf(client)).isEqualTo(200);
+  }
+
+  @Test
+  void aMemberSignsInToTheConsole() throws Exception {
+    URI console = URI.create(starter.url() + "/console/sign-in/provider?next=/console/runbooks");
+
+    String page = submit(console, visit(console, ""), "username=hanako&password=hanako");
+
+    assertThat(page).contains("<title>Runbooks · Tasuki</title>", "hanako");
   }
 
   @Test

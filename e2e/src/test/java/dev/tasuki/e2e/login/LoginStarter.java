@@ -38,6 +38,11 @@ final class LoginStarter implements AutoCloseable {
   }
 
   LoginStarter(Path folder, String issuers) throws IOException {
+    this(folder, issuers, "");
+  }
+
+  /** With more sections of tasuki.yml. */
+  LoginStarter(Path folder, String issuers, String more) throws IOException {
     this.folder = folder;
     String text =
         """
@@ -54,7 +59,7 @@ final class LoginStarter implements AutoCloseable {
                 Ports.free(), Ports.free(), Ports.free(), KEYS.publicText(), issuers.indent(4));
     Loaded read =
         ConfigurationReader.read(
-            Files.writeString(folder.resolve("tasuki.yml"), text), new TreeMap<>());
+            Files.writeString(folder.resolve("tasuki.yml"), more + text), new TreeMap<>());
     server =
         StarterServer.start(
             read.configuration().orElseThrow(() -> new AssertionError(read.problems())),
@@ -106,7 +111,7 @@ final class LoginStarter implements AutoCloseable {
     }
   }
 
-  private String url() {
+  String url() {
     return "http://127.0.0.1:" + server.port();
   }
 
