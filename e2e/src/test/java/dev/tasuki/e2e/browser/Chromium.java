@@ -1,8 +1,10 @@
 package dev.tasuki.e2e.browser;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.tools.ToolsCache;
 import dev.tasuki.values.json.Json;
 import java.io.File;
 import java.io.IOException;
@@ -52,6 +54,8 @@ public final class Chromium implements AutoCloseable {
                     "--disable-dev-shm-usage",
                     "--disable-background-networking",
                     "--disable-component-update",
+                    "--disable-quic",
+                    "--disable-sync",
                     "--no-first-run",
                     "--hide-scrollbars",
                     "--lang=en-GB",
@@ -83,6 +87,11 @@ public final class Chromium implements AutoCloseable {
                 Arrays.stream(path.split(File.pathSeparator)).map(folder -> Path.of(folder, name)))
         .filter(Files::isExecutable)
         .findFirst();
+  }
+
+  /** That of {@link #find}, else Debian's. Skips the test without one; in CI that is a failure. */
+  public static Path needed() {
+    return find().orElseGet(() -> OtherPrograms.fetch(ToolsCache::fetchChromium));
   }
 
   /** Starts it with a window of this size, in pixels. */

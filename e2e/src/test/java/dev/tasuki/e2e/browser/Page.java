@@ -175,6 +175,10 @@ public final class Page implements AutoCloseable {
     return List.copyOf(errors);
   }
 
+  JsonNode call(String method, Map<String, ?> parameters) {
+    return call(method, Json.mapper().<ObjectNode>valueToTree(parameters));
+  }
+
   private JsonNode call(String method, ObjectNode parameters) {
     int id = calls.incrementAndGet();
     CompletableFuture<JsonNode> answer = new CompletableFuture<>();

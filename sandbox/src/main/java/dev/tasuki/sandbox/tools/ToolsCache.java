@@ -207,6 +207,11 @@ public final class ToolsCache {
     return fetchedByScript("keycloak", "Keycloak").resolve("keycloak");
   }
 
+  /** A headless Chromium, for tests. */
+  public Path fetchChromium() {
+    return fetchedByScript("chromium", "Chromium").resolve("chromium");
+  }
+
   /** The checker of systemd's units. */
   public Path fetchSystemdAnalyze() {
     return fetchedByScript("systemd", "systemd").resolve("systemd-analyze");
