@@ -9,6 +9,7 @@ image:
   pullSecrets: []               # names of Secrets
 
 # tasuki.yml, as docs/reference/configuration.md describes it. The chart itself adds "runbooks", "evidence.folder", and where processes listen.
+# The web console is off until it has "console" (docs/operate/console.md).
 config: {}
 
 runbooks:                       # your own; the shipped ones come with the image

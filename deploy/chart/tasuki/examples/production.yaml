@@ -8,6 +8,7 @@ config:
   links:
     temporal-ui: https://temporal.example.com
     starter: https://tasuki.example.com
+  console: { enabled: true }
   clusters:
     prod-a:
       in-cluster: true
