@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OnlyInKillMatrix
 final class ChatWebhookIT {
   private static final String SIGNATURE = "sig=planted-signature";
+  private static final String CONSOLE = "https://tasuki.example.com";
 
   private final List<String> posted = new CopyOnWriteArrayList<>();
 
@@ -49,7 +50,8 @@ final class ChatWebhookIT {
       String chat = "  chat: { kind: teams, webhook: \"file:%s\" }\n".formatted(secret);
       sandbox.configure(
           yaml ->
-              yaml.replaceFirst("\nslack:\n(  .*\n)+", "\n")
+              yaml.replaceFirst(
+                      "\nslack:\n(  .*\n)+", "\nconsole: { url: \"%s\" }\n".formatted(CONSOLE))
                   .replace("\nsystems:\n", "\nsystems:\n" + chat));
       assertThat(sandbox.configuration()).content().contains(chat).doesNotContain("\nslack:");
       sandbox.startApplications();
@@ -59,7 +61,10 @@ final class ChatWebhookIT {
       assertThat(posted)
           .singleElement()
           .asString()
-          .contains(recovery.node(), "terminates instance", run.replace(":", "%3A"));
+          .contains(
+              recovery.node(),
+              "terminates instance",
+              CONSOLE + "/console/runs/" + run.replace(":", "%3A"));
 
       recovery.approve(run);
       assertThat(recovery.awaitEnd(run).state()).isEqualTo(RunState.DONE);
@@ -72,6 +77,7 @@ final class ChatWebhookIT {
       assertThat(hanako.say("incident", "status-update", "1", "We are looking"))
           .doesNotContain("tasuki: ");
       awaitPosted("Status update from hanako: We are looking");
+      assertThat(posted.getLast()).contains(CONSOLE + "/console/incidents/INC-");
       assertThat(sandbox.slack().fake().calls()).isEmpty();
     }
   }
