@@ -109,10 +109,10 @@ act:
         action: kubernetes.list
         with: { kind: Node, limit: 5000 }
       - id: terminate
-        title: Have the instance of ${params.node} replaced
+        title: Replace the instance of ${params.node}
         action: aws.asg.replace-instance
         with: { node: "${params.node}" }
-        undo: { none: The instance is gone; its group starts another one. }
+        undo: { none: A terminated instance cannot be restored. }
   - id: other
     title: Replace a Karpenter, Auto Mode, Fargate or hybrid node
     when: '!steps.survey.provisioner.endsWith("-group")'

@@ -68,4 +68,4 @@ dead-node:
     - { with: { workload: DaemonSet/agent }, ends: handed-over, says: [Node/$N2, "next: node-replace"], never: [would roll back] }
     - { with: { workload: StatefulSet/store }, ends: handed-over, says: [Node/$N2, node-volumes-release] }
     - { runbook: node-replace, says: [stopped reporting] }
-  fixes: [{ runbook: node-replace, says: ["changed: Evict the pods of $N2", "changed: Have the instance of $N2 replaced"] }]
+  fixes: [{ runbook: node-replace, says: ["changed: Evict the pods of $N2", "changed: Replace the instance of $N2"] }]

@@ -72,7 +72,7 @@ final class WebUiIT {
     page.metadata();
     assertThat(page.awaitCurrent("Now: done: Every step is done."))
         .contains("No new pods on " + run.node() + " · not undone · approved by hanako")
-        .contains("Have the instance of " + run.node() + " replaced · no undo")
+        .contains("Replace the instance of " + run.node() + " · no undo")
         .contains("✓ A new node is Ready in place of " + run.node());
     picture(page, "finished");
     page.assertNoErrors();
