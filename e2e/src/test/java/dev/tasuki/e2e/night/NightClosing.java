@@ -86,7 +86,7 @@ record NightClosing(NightStage stage, Responders people, Instant began, String n
     people.in(TARO).click(people.message(IncidentButtons.of("sign")), IncidentButtons.of("sign"));
     people.in(TARO).awaitWindow(CAUSE);
     assertThat(people.submit(TARO)).doesNotContain("TSK");
-    people.message("signed revision");
+    assertThat(people.message("signed revision").toString()).doesNotContain("sha256:");
     return people.incident("it is signed", it -> it.signature().isPresent());
   }
 }

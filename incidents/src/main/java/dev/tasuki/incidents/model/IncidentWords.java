@@ -103,7 +103,7 @@ public final class IncidentWords {
     String what =
         notice
             .entry()
-            .map(entry -> entry(entry, view.runs(), language))
+            .map(entry -> posted(entry, view.runs(), texts))
             .orElseGet(
                 () ->
                     with(
@@ -120,6 +120,13 @@ public final class IncidentWords {
         + view.severity()
         + ": "
         + what;
+  }
+
+  /** The digest of a signed report is for the log and the report itself. */
+  private static String posted(IncidentEntry entry, List<IncidentRun> runs, Messages texts) {
+    return entry.kind() == Kind.SIGNED
+        ? texts.text("entry.signed", entry.by(), entry.subject())
+        : entry(entry, runs, texts.language());
   }
 
   /** Names these runs by title and target, and any other run by its id. */

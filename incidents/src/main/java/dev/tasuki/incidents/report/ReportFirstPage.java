@@ -44,7 +44,7 @@ record ReportFirstPage(IncidentReport report, Wording words) {
                     "targets", ShortText.of(String.join(", ", scope.targets()), LONGEST_LINE)))),
         row("course", new ReportTimeline(report, words).lines().stream()),
         row("time-taken", times()),
-        row("recovery", bounded(recovery())),
+        row("recovery", recovery()),
         row("prevention", bounded(prevention())),
         row("evidence", evidence()),
         row("reports", bounded(reports())));
@@ -139,8 +139,21 @@ record ReportFirstPage(IncidentReport report, Wording words) {
                     it.getValue().map(span -> words.text("plain", span)).orElse(unknown())));
   }
 
-  /** What still needs somebody comes first, so that it is never what is left out. */
+  /** Approvers that several changes all share are named once. */
   private Stream<String> recovery() {
+    List<List<String>> approvers =
+        report.changes().stream().map(ReportedChange::approvedBy).distinct().toList();
+    boolean shared =
+        report.changes().size() > 1 && approvers.size() == 1 && !approvers.getFirst().isEmpty();
+    return Wording.all(
+        bounded(changes(!shared)),
+        shared
+            ? Stream.of(words.text("report.approved.all", approvers.getFirst()))
+            : Stream.empty());
+  }
+
+  /** What still needs somebody comes first, so that it is never what is left out. */
+  private Stream<String> changes(boolean withApprovers) {
     return report.changes().stream()
         .sorted(
             Comparator.comparing(
@@ -148,9 +161,9 @@ record ReportFirstPage(IncidentReport report, Wording words) {
         .map(
             it -> {
               String line = words.text("report.tag." + tag(it.fate()), it.what());
-              return it.approvedBy().isEmpty()
-                  ? line
-                  : words.text("noted", line, words.text("change.approved", it.approvedBy()));
+              return withApprovers && !it.approvedBy().isEmpty()
+                  ? words.text("noted", line, words.text("change.approved", it.approvedBy()))
+                  : line;
             });
   }
 

@@ -86,6 +86,26 @@ class IncidentReportTest {
   }
 
   @Test
+  void anApproverIsNamedOnceOnlyIfAllChangesHaveTheSame() {
+    String done = "Done: rolls checkout back to revision 41";
+    SimulatedNight night = new SimulatedNight();
+    night.runs.add(
+        SimulatedNight.run("a:prod-a:1", "execute", "done", 6, UndoState.NONE, "approve", "aiko"));
+    night.runs.add(
+        SimulatedNight.run("a:prod-a:2", "execute", "done", 7, UndoState.NONE, "approve", "aiko"));
+    assertThat(lines(text(night, Locale.ENGLISH), "7. Recovery"))
+        .containsExactly(done, done, "All approved by aiko");
+
+    night.runs.add(
+        SimulatedNight.run("a:prod-a:3", "execute", "done", 8, UndoState.NONE, "approve", "ben"));
+    assertThat(lines(text(night, Locale.ENGLISH), "7. Recovery"))
+        .containsExactly(
+            done + " (approved by aiko)",
+            done + " (approved by aiko)",
+            done + " (approved by ben)");
+  }
+
+  @Test
   void theFirstPageIsOneTableThatNamesAuthorAndSignerAndNoRunId() {
     SimulatedNight night = SimulatedNight.whole().at(601, Kind.FIELD, "ben", "cause", "");
     night.fields.put("scope", "a | b <br>");

@@ -115,7 +115,7 @@ class CallsForUsersTest {
                       new Answered(
                           "replace/drain", 2, "skip", "aiko", now, "", new TreeMap<>(), true)));
       var settled = fixture.announce(retried, known);
-      assertThat(fixture.replies("Nobody is needed here any more"))
+      assertThat(fixture.replies("No longer waiting for a response"))
           .hasSize(2)
           .allSatisfy(
               text ->
