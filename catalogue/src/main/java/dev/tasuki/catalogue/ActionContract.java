@@ -137,9 +137,10 @@ public record ActionContract<I extends Record, O>(
     if (decided != null) {
       return one.withWords(List.of(decided));
     }
-    if (one.name().equals(Variant.PARAMS) && variant.params().isPresent()) {
+    if (variant.fields(one.name()).isPresent()) {
       String path = name + "." + String.join(".", variant.when().values()) + "." + one.name();
-      return one.holding(path, variant.params().get(), risk.changes());
+      return one.holding(
+          path, variant.fields(one.name()).get(), risk.changes() && one.name().equals("params"));
     }
     return variant.allowed(one.name()).map(one::withWords).orElse(one);
   }

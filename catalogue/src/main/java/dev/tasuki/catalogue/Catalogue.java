@@ -30,6 +30,13 @@ public final class Catalogue {
     return new Catalogue(byName);
   }
 
+  /** The same with this contract in the place of the one of its name. */
+  public Catalogue with(ActionContract<?, ?> contract) {
+    SortedMap<String, ActionContract<?, ?>> changed = new TreeMap<>(byName);
+    changed.put(contract.name(), contract);
+    return new Catalogue(changed);
+  }
+
   public Optional<ActionContract<?, ?>> find(String name) {
     return Optional.ofNullable(byName.get(name));
   }

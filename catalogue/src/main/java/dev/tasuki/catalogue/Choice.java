@@ -22,7 +22,7 @@ public sealed interface Choice permits ContractFacts, Choice.Missing, Choice.Unk
     }
 
     public Optional<String> hint() {
-      return known.size() > 24
+      return known.isEmpty() || known.size() > 24
           ? Optional.empty()
           : Optional.of("write one of: " + String.join(", ", known));
     }

@@ -13,31 +13,28 @@ import java.util.function.Consumer;
  * method that takes something returns another variant.
  */
 public final class Variant {
-  /** The input whose fields a variant may name. */
-  static final String PARAMS = "params";
-
   private final SortedMap<String, String> when;
   private final Consumer<ContractBuilder<?, ?>> differences;
-  private final Optional<List<ContractSchema.Input>> params;
+  private final Map<String, List<ContractSchema.Input>> fields;
   private final Optional<VariantAnswer> answer;
   private final Map<String, List<String>> words;
 
   private Variant(
       SortedMap<String, String> when,
       Consumer<ContractBuilder<?, ?>> differences,
-      Optional<List<ContractSchema.Input>> params,
+      Map<String, List<ContractSchema.Input>> fields,
       Optional<VariantAnswer> answer,
       Map<String, List<String>> words) {
     this.when = when;
     this.differences = differences;
-    this.params = params;
+    this.fields = fields;
     this.answer = answer;
     this.words = words;
   }
 
   /** Nothing differs yet where this constant input has this value. */
   public static Variant when(String input, String value) {
-    return new Variant(new TreeMap<>(), _ -> {}, Optional.empty(), Optional.empty(), Map.of())
+    return new Variant(new TreeMap<>(), _ -> {}, Map.of(), Optional.empty(), Map.of())
         .and(input, value);
   }
 
@@ -50,7 +47,7 @@ public final class Variant {
   public Variant and(String input, String value) {
     SortedMap<String, String> more = new TreeMap<>(when);
     more.put(input, value);
-    return new Variant(Collections.unmodifiableSortedMap(more), differences, params, answer, words);
+    return new Variant(Collections.unmodifiableSortedMap(more), differences, fields, answer, words);
   }
 
   /** As {@link ActionContract#read}. */
@@ -96,17 +93,24 @@ public final class Variant {
   }
 
   public Variant answers(VariantAnswer other) {
-    return new Variant(when, differences, params, Optional.of(other), words);
+    return new Variant(when, differences, fields, Optional.of(other), words);
   }
 
   /** The fields of the input {@code params} and the answer. */
   public Variant typed(List<ContractSchema.Input> takes, VariantAnswer answers) {
-    return new Variant(when, differences, Optional.of(takes), Optional.of(answers), words);
+    return holding("params", takes).answers(answers);
+  }
+
+  /** This input has these fields, and no others. */
+  public Variant holding(String input, List<ContractSchema.Input> inside) {
+    Map<String, List<ContractSchema.Input>> more = new TreeMap<>(fields);
+    more.put(input, inside);
+    return new Variant(when, differences, more, answer, words);
   }
 
   /** Input → the only values that it may have here; with none it has to be left out. */
   public Variant allowing(Map<String, List<String>> only) {
-    return new Variant(when, differences, params, answer, Map.copyOf(only));
+    return new Variant(when, differences, fields, answer, Map.copyOf(only));
   }
 
   Optional<List<String>> allowed(String input) {
@@ -114,15 +118,15 @@ public final class Variant {
   }
 
   private Variant with(Consumer<ContractBuilder<?, ?>> difference) {
-    return new Variant(when, differences.andThen(difference), params, answer, words);
+    return new Variant(when, differences.andThen(difference), fields, answer, words);
   }
 
   public Optional<VariantAnswer> answer() {
     return answer;
   }
 
-  Optional<List<ContractSchema.Input>> params() {
-    return params;
+  Optional<List<ContractSchema.Input>> fields(String input) {
+    return Optional.ofNullable(fields.get(input));
   }
 
   <I extends Record, O> ActionContract<I, O> appliedTo(ActionContract<I, O> contract) {

@@ -20,6 +20,11 @@ public interface VariantSource {
         .toList();
   }
 
+  /** Whether nobody knows here which values the input may have. */
+  default boolean takesAny(String input) {
+    return false;
+  }
+
   /** How to find the values beside these, where they are too many for a message. */
   default Optional<String> lookUp(SortedMap<String, String> beside) {
     return Optional.empty();

@@ -100,7 +100,7 @@ public record Variants(List<String> by, VariantSource source, Optional<Open> ope
       if (value.isEmpty()) {
         return new Choice.Missing(action, input, known);
       }
-      if (!known.contains(value.get())) {
+      if (!known.contains(value.get()) && !source.takesAny(input)) {
         return new Choice.Unknown(
             action,
             input,
