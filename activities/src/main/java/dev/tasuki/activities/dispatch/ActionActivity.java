@@ -10,6 +10,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.catalogue.http.HttpRequest;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -158,10 +159,7 @@ public final class ActionActivity implements DynamicActivity {
     Proven proven = check(handler, call, name, changes, context.getInfo());
     Switches.Change change =
         new Switches.Change(
-            call,
-            proven.aside(),
-            handler.contract().place() != TargetKind.NONE,
-            proven.requester());
+            call, proven.aside(), place(handler, call) != TargetKind.NONE, proven.requester());
     if (changes) {
       String runId = Objects.requireNonNullElse(context.getInfo().getWorkflowRunId(), "");
       Optional<String> open = resetCheck.openFor(call, runId);
@@ -262,8 +260,9 @@ public final class ActionActivity implements DynamicActivity {
         throw new RunbookException(RunbookError.RUN_UNPROVEN, Text.of("call.no-run"));
       }
       Caller caller = new Caller(workflow, run);
-      if (handler.contract().place() != TargetKind.NONE) {
-        credentials.checkTarget(call, handler.contract().place(), changes, caller);
+      TargetKind place = place(handler, call);
+      if (place != TargetKind.NONE) {
+        credentials.checkTarget(call, place, changes, caller);
       }
       if (changes) {
         return credentials.checkChange(call, facts, caller);
@@ -284,6 +283,14 @@ public final class ActionActivity implements DynamicActivity {
       }
       throw failures.map(e, new FailureMapper.Progress(name, changes, false));
     }
+  }
+
+  /** A team's own API is part of the step's target, for freezes and for who may work there. */
+  private static TargetKind place(ActionHandler<?, ?> handler, ActionCall call) {
+    if (!handler.contract().name().equals(HttpRequest.NAME)) {
+      return handler.contract().place();
+    }
+    return call.target().kind().equals("cluster") ? TargetKind.CLUSTER : TargetKind.ACCOUNT;
   }
 
   /** What constant inputs say that nobody knows may change something. */

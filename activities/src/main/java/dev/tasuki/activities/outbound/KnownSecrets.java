@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Removes secrets from what a system answers: some repeat the request in an error. */
 public final class KnownSecrets {
-  private static final String REMOVED = "[secret]";
+  public static final String REMOVED = "[secret]";
 
   /** A shorter one may be an ordinary word in data, which must stay as it is. */
   private static final int SHORTEST_IN_DATA = 12;
@@ -44,7 +44,8 @@ public final class KnownSecrets {
     return removed(text, 1);
   }
 
-  String removedFromData(String text) {
+  /** Likewise, but one that is short enough to be an ordinary word stays. */
+  public String removedFromData(String text) {
     return removed(text, SHORTEST_IN_DATA);
   }
 

@@ -9,6 +9,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -97,6 +98,17 @@ public final class SystemClient {
       }
       url.addPathSegment(segment);
     }
+    return request(method, url);
+  }
+
+  /** A request to segments below the {@code url}, which a {@code PathPattern} has checked. */
+  public SystemRequest request(String method, List<String> segments) {
+    HttpUrl.Builder url = address("url").newBuilder();
+    segments.forEach(url::addPathSegment);
+    return request(method, url);
+  }
+
+  private SystemRequest request(String method, HttpUrl.Builder url) {
     SystemRequest request = new SystemRequest(this, method, url);
     return system.has("token") ? request.header("Authorization", authorization()) : request;
   }

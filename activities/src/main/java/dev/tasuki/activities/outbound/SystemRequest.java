@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.dispatch.AuditIds;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
@@ -21,16 +22,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import okhttp3.Headers;
 import okhttp3.HttpUrl;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 
-/** One request to a named system, ended by {@link #read} or {@link #change}. Not thread-safe. */
+/** One request to a named system, ended by a read or a change. Not thread-safe. */
 public final class SystemRequest {
   private static final int MOST_MEBIBYTES = 4;
   private static final int REDIRECTS = 3;
+  private static final Pattern WEB_PAGE = Pattern.compile("(?i)\\s*<(!doctype html|html)");
 
   /** How Jira refuses what an anonymous user may not see or do. */
   private static final Set<Integer> ANONYMOUS = Set.of(400, 404);
@@ -124,12 +128,36 @@ public final class SystemRequest {
 
   /** Fences, and sends a change once. Throws as {@link #read} does. */
   public SystemAnswer change(Attempt attempt) {
+    return change(attempt, request -> answer(request, send(request), true));
+  }
+
+  /**
+   * Reads from an API that may answer with anything. No redirect is followed.
+   *
+   * @param orNotFound whether 404 and 410 are answers
+   * @throws SystemFailure unless the answer is 2xx
+   */
+  public RawAnswer readOnce(boolean orNotFound) {
+    return client.inTurn(() -> raw(built(url.build()), orNotFound, false));
+  }
+
+  /** Likewise fences, and sends a change. */
+  public RawAnswer changeOnce(Attempt attempt, boolean orNotFound) {
+    return change(attempt, request -> raw(request, orNotFound, true));
+  }
+
+  /** Where it goes, with its query. */
+  public String address() {
+    return url.build().toString();
+  }
+
+  private <T> T change(Attempt attempt, Function<Request, T> sending) {
     return client.inTurn(
         () -> {
           Request request = built(url.build());
           attempt.fence();
           try {
-            return answer(request, send(request), true);
+            return sending.apply(request);
           } catch (SystemFailure e) {
             if (!(e.how() instanceof TargetFailure.Unanswered)) {
               AuditIds.refused();
@@ -150,7 +178,7 @@ public final class SystemRequest {
     return new Request.Builder()
         .url(to)
         .headers(Headers.of(all))
-        .method(method, method.equals("GET") ? null : RequestBody.create(body))
+        .method(method, method.matches("GET|HEAD") ? null : RequestBody.create(body))
         .build();
   }
 
@@ -195,6 +223,34 @@ public final class SystemRequest {
         client.name(),
         json.orElseThrow(() -> HttpFailures.unexpected(client.name(), "JSON")),
         secrets);
+  }
+
+  private RawAnswer raw(Request request, boolean orNotFound, boolean change) {
+    OutboundHttp.Received received = send(request);
+    int status = received.status();
+    String text = received.text().replaceFirst("^\uFEFF", "");
+    Optional<JsonNode> json = received.cut() ? Optional.empty() : parsed(text);
+    RawAnswer answer =
+        new RawAnswer(status, text, json, received.cut(), client.secretsWith(request.headers()));
+    if (orNotFound && answer.notFound()) {
+      return answer;
+    }
+    // A login page comes by a redirect, or with 200.
+    if (status / 100 == 3 || (status / 100 == 2 && WEB_PAGE.matcher(text).lookingAt())) {
+      Text why = Text.of("request.elsewhere", client.name(), status);
+      throw change
+          ? HttpFailures.unanswered(why)
+          : HttpFailures.refused(RunbookError.TARGET_INVALID, why);
+    }
+    if (status / 100 != 2) {
+      String said = received.cut() ? "" : json.map(JsonNode::toString).orElse(text);
+      throw HttpFailures.of(
+          client.name(),
+          status,
+          received.headers(),
+          Masks.over(answer.secrets().removedFrom(said)));
+    }
+    return answer;
   }
 
   /** With an expired token Jira answers as it does to anybody: it finds nothing. */

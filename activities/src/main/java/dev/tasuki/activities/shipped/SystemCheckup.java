@@ -4,6 +4,7 @@ import dev.tasuki.activities.knowledge.DescribeServiceHandler;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemFailure;
 import dev.tasuki.activities.systems.github.GithubRepository;
+import dev.tasuki.activities.systems.http.HttpRequestHandler;
 import dev.tasuki.activities.systems.mail.SmtpRelay;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activities.systems.pager.PagerDutyIncidents;
@@ -84,6 +85,7 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
                       .query("PageSize", 1)
                       .read()
                       .list("/calls"));
+      case HTTP -> HttpRequestHandler.health(client).stream().toList();
       case BACKSTAGE, SERVICE_FILES ->
           List.of(DescribeServiceHandler.describe(client, "tasuki-doctor"));
       case TEAMS, GOOGLE_CHAT -> {

@@ -2,6 +2,7 @@ package dev.tasuki.activities.shipped;
 
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.activities.systems.http.HttpRequestHandler;
 import dev.tasuki.activities.systems.monitoring.AlertStateHandler;
 import dev.tasuki.activities.systems.monitoring.ListSilencesHandler;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
@@ -21,7 +22,7 @@ import dev.tasuki.activities.systems.ticket.UpdateTicketHandler;
 import dev.tasuki.activity.ActionHandler;
 import java.util.List;
 
-/** The handlers for alerts, metrics, the pager, tickets and pipelines. */
+/** The handlers for alerts, metrics, the pager, tickets, pipelines and a team's own APIs. */
 public final class SystemHandlers {
   private SystemHandlers() {}
 
@@ -42,6 +43,7 @@ public final class SystemHandlers {
         new UpdateTicketHandler(trackers),
         new GetTicketHandler(trackers),
         new FindTicketsHandler(trackers),
+        new HttpRequestHandler(systems),
         PipelineHandler.github(systems),
         PipelineHandler.gitlab(systems),
         PipelineHandler.codePipeline(systems, aws));

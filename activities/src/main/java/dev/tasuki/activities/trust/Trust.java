@@ -4,6 +4,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.catalogue.http.HttpRequest;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.GatePolicy;
@@ -103,6 +104,10 @@ public final class Trust implements Credentials {
     reachable.checkSystem(lineage.signed(caller), facts.action(), call.target(), call.input());
     ChangedBy changed = ChangedBy.of(call, verifier);
     WrittenStep written = WrittenStep.of(origin.runbook(), call, facts.action(), changed);
+    if (facts.action().equals(HttpRequest.NAME)) {
+      PinnedRequest.check(
+          origin.runbook().facts(facts.action(), call.input()), facts, written.aside());
+    }
     Risk risk = stricter(facts.risk(), stricter(written.risk(), call.risk()));
     List<String> approvers = approvals.check(call, facts.action(), risk, origin.start(), changed);
     if (approvers.isEmpty() && !written.aside()) {

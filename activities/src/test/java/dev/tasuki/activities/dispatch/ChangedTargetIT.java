@@ -160,7 +160,7 @@ class ChangedTargetIT {
         .filter(
             contract ->
                 SystemHandlers.on(MonitoringApis.NONE, SdkCalls.NONE).stream()
-                    .noneMatch(handler -> handler.contract().equals(contract)))
+                    .noneMatch(handler -> handler.contract().name().equals(contract.name())))
         // InterruptedAwsActionsIT has a row for each of these, and changes each of its facts.
         .filter(
             contract ->

@@ -1,10 +1,20 @@
 package dev.tasuki.activities.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.activities.systems.http.HttpRequestHandler;
 import dev.tasuki.activity.SwitchedOff;
 import dev.tasuki.attempt.ActionAnswer;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.http.DeclaredRequest;
+import dev.tasuki.catalogue.http.PathPattern;
+import dev.tasuki.configuration.systems.NamedSystem;
+import dev.tasuki.configuration.systems.NamedSystems;
+import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.journal.Journal;
@@ -12,8 +22,10 @@ import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -30,7 +42,7 @@ class SwitchedHandlersTest {
   private final ThroughTemporal temporal =
       new ThroughTemporal(
           new ActionActivity(
-              new HandlerList(List.of(handler), Set.of()),
+              new HandlerList(List.of(handler, new HttpRequestHandler(ownApi())), Set.of()),
               List.of(),
               credentials,
               change -> switches.check(change),
@@ -38,6 +50,24 @@ class SwitchedHandlersTest {
               Optional.empty(),
               Optional.empty(),
               Journal.NONE));
+
+  /** A system without an address: nothing can be sent to it. */
+  private static Systems ownApi() {
+    DeclaredRequest purge =
+        new DeclaredRequest(
+            "cache",
+            "POST",
+            new PathPattern("/purge"),
+            Risk.REVERSIBLE,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty());
+    NamedSystem cache =
+        new NamedSystem(
+            "cache", SystemKind.HTTP, List.of(), new TreeMap<>(), new TreeMap<>(), List.of(purge));
+    return new Systems(new NamedSystems(new TreeMap<>(Map.of("cache", cache)), false), _ -> "");
+  }
 
   private Standstill stoppedAt(int check) {
     AtomicInteger checks = new AtomicInteger();
@@ -84,6 +114,20 @@ class SwitchedHandlersTest {
     credentials.aside = true;
     temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class);
     assertThat(frozen).containsExactly(true, true, false, false);
+  }
+
+  @Test
+  void aRequestToATeamsOwnApiIsAMatterForAFreeze() {
+    List<Boolean> frozen = new ArrayList<>();
+    switches =
+        change -> {
+          frozen.add(change.freezes());
+          throw SwitchedOff.paused(1, Text.unkeyed("set by the test"));
+        };
+    ActionCall call =
+        Calls.of(new TreeMap<>(Map.of("system", "cache", "method", "POST", "path", "/purge")));
+    assertThatThrownBy(() -> temporal.call("http.request", call, ActionAnswer.class));
+    assertThat(frozen).containsExactly(true);
   }
 
   @Test

@@ -73,7 +73,8 @@ final class SystemClientTest {
             SystemKind.GITHUB,
             List.of(),
             new TreeMap<>(settings),
-            new TreeMap<>(Map.of("token", new SecretReference("env:TOKEN"))));
+            new TreeMap<>(Map.of("token", new SecretReference("env:TOKEN"))),
+            List.of());
     return new SystemClient(system, guard, _ -> token, limit);
   }
 

@@ -12,6 +12,7 @@ import dev.tasuki.activities.dispatch.HandlersOfYaml;
 import dev.tasuki.activities.incident.RecordedIncidents;
 import dev.tasuki.activities.slack.PostMessageHandler;
 import dev.tasuki.activities.slack.SlackApi;
+import dev.tasuki.activities.systems.http.HttpRequestHandler;
 import dev.tasuki.activity.ActionHandler;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.PreparingHandler;
@@ -61,6 +62,8 @@ class ShippedHandlersTest {
                 .distinct()
                 .toList());
     assertThat(shipped.all())
+        // Its contract is made from tasuki.yml.
+        .filteredOn(handler -> !(handler instanceof HttpRequestHandler))
         .allMatch(handler -> StandardCatalogue.get().all().contains(handler.contract()));
   }
 

@@ -145,7 +145,8 @@ public final class CredentialMasking {
     return ENVIRONMENT.matcher(key).matches();
   }
 
-  private static boolean hides(String key, JsonNode scalar) {
+  /** Whether a field of this name and value looks like a credential. */
+  public static boolean hides(String key, JsonNode scalar) {
     return scalar.isTextual()
         && (CREDENTIAL.matcher(key).matches()
             || URL_WITH_PASSWORD.matcher(scalar.textValue()).matches());

@@ -1,5 +1,6 @@
 package dev.tasuki.cli.author;
 
+import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
@@ -102,10 +103,11 @@ public final class DiffCommand extends LibraryCommand {
 
   private CheckedRunbook find(String name) {
     Path file = Path.of(name);
+    Catalogue catalogue = Library.withRequests(StandardCatalogue.get(), configuration());
     Optional<CheckedRunbook> found =
         Files.isRegularFile(file)
             ? SourceText.read(file, new Problems())
-                .flatMap(source -> Library.runbook(source, folders(), StandardCatalogue.get()))
+                .flatMap(source -> Library.runbook(source, folders(), catalogue))
             : library().find(name);
     return found.orElseThrow(() -> new CliException(ExitCode.NO, text("diff.unsound", name)));
   }

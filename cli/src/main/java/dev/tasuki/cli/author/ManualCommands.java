@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Inverse;
+import dev.tasuki.catalogue.http.HttpRequest;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
@@ -72,6 +73,11 @@ final class ManualCommands {
   private String filled(
       String manual, SortedMap<String, Object> input, SortedMap<String, Object> with) {
     String line = EMPTY.matcher(command(manual, input)).replaceAll("");
+    if (manual.endsWith(HttpRequest.VALUES)) {
+      SortedMap<String, Object> values = new TreeMap<>(with);
+      values.keySet().retainAll(List.of("params", "query", "headers", "body"));
+      return line.substring(0, line.lastIndexOf(HttpRequest.VALUES)) + written(values);
+    }
     return line.contains(AWS_PARAMS) ? line.replace(AWS_PARAMS, awsOptions(with)) : line;
   }
 

@@ -1,5 +1,6 @@
 package dev.tasuki.configuration.systems;
 
+import dev.tasuki.catalogue.http.DeclaredRequest;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.SecretReference;
 import java.util.List;
@@ -14,17 +15,20 @@ import java.util.stream.Stream;
  * @param targets clusters and accounts that it serves; empty for all
  * @param settings by key, with defaults filled in
  * @param secrets by key
+ * @param requests that runbooks may send to a system of kind {@code http}
  */
 public record NamedSystem(
     String name,
     SystemKind kind,
     List<String> targets,
     SortedMap<String, String> settings,
-    SortedMap<String, SecretReference> secrets) {
+    SortedMap<String, SecretReference> secrets,
+    List<DeclaredRequest> requests) {
   public NamedSystem {
     targets = List.copyOf(targets);
     settings = TasukiConfiguration.sorted(settings);
     secrets = TasukiConfiguration.sorted(secrets);
+    requests = List.copyOf(requests);
   }
 
   public Optional<String> setting(String key) {

@@ -1,5 +1,8 @@
 package dev.tasuki.configuration.systems;
 
+import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.catalogue.http.DeclaredRequest;
+import dev.tasuki.catalogue.http.HttpRequest;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -37,6 +40,16 @@ public record NamedSystems(SortedMap<String, NamedSystem> byName, boolean allowL
   /** The chats that are told by an incoming webhook of what happens on a target. */
   public List<NamedSystem> webhooks(Target target) {
     return serving(target, SystemKind.TEAMS, SystemKind.GOOGLE_CHAT);
+  }
+
+  /** What {@code http.request} may send. */
+  public List<DeclaredRequest> requests() {
+    return byName.values().stream().flatMap(system -> system.requests().stream()).toList();
+  }
+
+  /** The catalogue in which {@code http.request} has these {@link #requests}, and no others. */
+  public Catalogue declaredIn(Catalogue catalogue) {
+    return catalogue.with(HttpRequest.of(requests()));
   }
 
   /** Those that list the target, or its account, or no target at all. */

@@ -19,6 +19,7 @@ public enum SystemKind {
   TWILIO,
   TEAMS,
   GOOGLE_CHAT,
+  HTTP,
   BACKSTAGE,
   SERVICE_FILES;
 

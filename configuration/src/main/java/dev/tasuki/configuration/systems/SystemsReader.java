@@ -1,5 +1,6 @@
 package dev.tasuki.configuration.systems;
 
+import dev.tasuki.catalogue.http.PathPattern;
 import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.CrossReferences.Kind;
@@ -57,7 +58,10 @@ public final class SystemsReader {
         kind.orElse(SystemKind.PROMETHEUS),
         in.values("targets", Kind.TARGET),
         keys.settings,
-        keys.secrets);
+        keys.secrets,
+        kind.equals(Optional.of(SystemKind.HTTP))
+            ? RequestsReader.requests(name, keys.secretHeaders(), in)
+            : List.of());
   }
 
   private SystemsReader keysOf(SystemKind kind) {
@@ -113,9 +117,31 @@ public final class SystemsReader {
               .require("account", "instance", "flow", "from");
       case TWILIO -> twilio();
       case TEAMS, GOOGLE_CHAT -> secret("webhook").require("webhook");
+      case HTTP -> ownApi();
       case BACKSTAGE -> http().require("url").secret("token");
       case SERVICE_FILES -> path("folder").require("folder");
     };
+  }
+
+  private SystemsReader ownApi() {
+    http().login().require("url");
+    mapping("secret-headers", RequestsReader::header, ValueForms.secret("secret-headers"), secrets);
+    if (in.has("token") && secretHeaders().stream().anyMatch("Authorization"::equalsIgnoreCase)) {
+      in.refuse("token", "secret-headers sets the header Authorization already", "remove it");
+    }
+    return setting(
+        "health",
+        (value, _) ->
+            value.text().contains("{")
+                ? in.isNo(value, "value for this key", "write a value such as \"/healthz\"")
+                : RequestsReader.path(value, in).map(PathPattern::text));
+  }
+
+  private List<String> secretHeaders() {
+    return secrets.keySet().stream()
+        .filter(key -> key.startsWith("secret-headers."))
+        .map(key -> key.substring(key.indexOf('.') + 1))
+        .toList();
   }
 
   private SystemsReader smtp() {
@@ -228,7 +254,7 @@ public final class SystemsReader {
     return ValueForms.baseUrl(value, in);
   }
 
-  private static ValueForm<String> like(String pattern, String example) {
+  static ValueForm<String> like(String pattern, String example) {
     return ValueForm.matching(
         pattern, "value for this key", "write a value such as \"%s\"".formatted(example));
   }

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.check;
 
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.catalogue.http.HttpRequest;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
@@ -19,6 +20,24 @@ final class ActionsKnown implements Rule {
         action.probe().ifPresent(probe -> check(subject, node, probe.action(), "probe", "action"));
       }
     }
+    if (HttpRequest.isAssumedIn(subject.catalogue())) {
+      warnOfRequests(subject);
+    }
+  }
+
+  /** Without {@code tasuki.yml} nobody knows whether a request is allowed, or needs a gate. */
+  private static void warnOfRequests(Subject subject) {
+    subject.written().stream()
+        .map(PlacedStep::step)
+        .filter(step -> step instanceof Step.Action call && call.action().equals(HttpRequest.NAME))
+        .findFirst()
+        .ifPresent(
+            step ->
+                subject.warning(
+                    RunbookError.SYSTEM_MISSING,
+                    subject.sources().place(step, "action"),
+                    "without tasuki.yml, the paths and risks of these requests are not checked",
+                    "name the file with --config or TASUKI_CONFIG"));
   }
 
   private static void check(Subject subject, PlacedStep node, String name, String... path) {

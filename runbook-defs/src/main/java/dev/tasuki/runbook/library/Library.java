@@ -130,10 +130,11 @@ public final class Library {
   private static Library of(
       List<SourceText> own,
       Problems problems,
-      Catalogue catalogue,
+      Catalogue given,
       Optional<TasukiConfiguration> configuration,
       Optional<TasukiConfiguration> settings,
       Optional<BundleOrigin> bundle) {
+    Catalogue catalogue = withRequests(given, settings);
     Set<String> chosen = ShippedFiles.chosen(configuration, problems);
     List<SourceText> shipped =
         ShippedFiles.needed(
@@ -172,8 +173,9 @@ public final class Library {
   public static List<Problem> check(
       List<SourceText> files,
       List<Path> folders,
-      Catalogue catalogue,
+      Catalogue given,
       Optional<TasukiConfiguration> configuration) {
+    Catalogue catalogue = withRequests(given, configuration);
     SortedSet<String> names = new TreeSet<>();
     files.forEach(file -> names.add(file.file()));
     List<SourceText> others =
@@ -198,6 +200,12 @@ public final class Library {
     Set<String> chosen = ShippedFiles.chosen(configuration, new Problems());
     problems.addAll(ReplacedFiles.warnings(files, checked.asked(), chosen, catalogue));
     return problems.sorted();
+  }
+
+  /** The catalogue in which {@code http.request} may send what a configuration declares. */
+  public static Catalogue withRequests(
+      Catalogue catalogue, Optional<TasukiConfiguration> configuration) {
+    return configuration.map(known -> known.systems().declaredIn(catalogue)).orElse(catalogue);
   }
 
   private static List<Problem> problemsOf(

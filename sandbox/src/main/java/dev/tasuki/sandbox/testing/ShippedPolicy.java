@@ -16,8 +16,9 @@ final class ShippedPolicy {
 
   private ShippedPolicy() {}
 
-  static GatePolicy of(GateRequest request) {
-    String owner = request.target().owner();
+  /** A run without a target has no owner to ask; the runbook's owner takes that part. */
+  static GatePolicy of(GateRequest request, String runbookOwner) {
+    String owner = request.target().isPlace() ? request.target().owner() : runbookOwner;
     int number = request.risk().atLeast(Risk.DANGEROUS) ? 2 : 1;
     List<List<String>> approvals = new ArrayList<>();
     for (int i = 0; i < number; i++) {

@@ -86,7 +86,8 @@ final class SimulatedHandlers implements DynamicActivity {
   public synchronized Object execute(EncodedValues arguments) {
     String name = Activity.getExecutionContext().getInfo().getActivityType();
     return switch (name) {
-      case ActivityNames.GATE_POLICY -> ShippedPolicy.of(arguments.get(0, GateRequest.class));
+      case ActivityNames.GATE_POLICY ->
+          ShippedPolicy.of(arguments.get(0, GateRequest.class), runbook.definition().owner());
       case ActivityNames.TARGET -> named(arguments.get(0, TargetRequest.class).name());
       case ActivityNames.LOCK -> ask(arguments.get(0, LockRequest.class));
       case ActivityNames.EVIDENCE ->

@@ -20,6 +20,11 @@ final class SettingsInRunbookTestsIT {
           "tasuki.yml",
           """
           clusters: { prod-a: {}, prod-b: {} }
+          systems:
+            cache:
+              kind: http
+              url: https://cache.example.com
+              requests: [{ method: POST, path: /purge, risk: reversible, idempotency-header: Key }]
           runbook-settings:
             aside:
               targets: { prod-a: { limits: { most: 5 }, parameters: { pods: 4 } } }
@@ -60,6 +65,29 @@ final class SettingsInRunbookTestsIT {
               mode: diagnose
               expect: { outcome: done, ran: [] }
           """,
+          "purge.yaml",
+          """
+          runbook: purge
+          title: Purge the cache
+          category: release
+          owner: "@sre"
+          target: none
+          steps:
+            - id: purge
+              gate: Purge it?
+              action: http.request
+              with: { system: cache, method: POST, path: /purge }
+              undo: { none: It fills again. }
+          """,
+          "purge.test.yaml",
+          """
+          test: purge
+          cases:
+            - name: a lost request is repeated as tasuki.yml declares
+              answers: { purge: { crash: after } }
+              responders: [{ at: purge, by: hanako, approve: true }]
+              expect: { outcome: done }
+          """,
           "parent.yaml",
           """
           runbook: parent
@@ -92,7 +120,7 @@ final class SettingsInRunbookTestsIT {
             false,
             new PrintStream(out, true, StandardCharsets.UTF_8));
 
-    assertThat(out.toString(StandardCharsets.UTF_8)).contains("4 cases, all passed");
+    assertThat(out.toString(StandardCharsets.UTF_8)).contains("5 cases, all passed");
     assertThat(code).isZero();
   }
 }

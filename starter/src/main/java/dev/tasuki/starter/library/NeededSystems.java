@@ -129,6 +129,7 @@ public final class NeededSystems {
       case "github.workflow" -> new Need(project, List.of(SystemKind.GITHUB));
       case "gitlab.pipeline" -> new Need(project, List.of(SystemKind.GITLAB));
       case "codepipeline.execution" -> new Need(project, List.of(SystemKind.CODEPIPELINE));
+      case "http.request" -> new Need("", List.of(SystemKind.HTTP));
       case "mail.send" -> new Need("", List.of(SystemKind.SMTP, SystemKind.SES));
       case "phone.call" -> new Need("", List.of(SystemKind.CONNECT, SystemKind.TWILIO));
       case "service.describe" ->

@@ -6,6 +6,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Group;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Gate;
@@ -70,6 +71,17 @@ public final class GatesPassable implements Rule {
             .orElse(Risk.READ);
     Place place = subject.sources().keyPlace(node.step(), "gate");
     groups(subject, node, gate);
+    if (hasNoTarget(subject)
+        && rule(risk, Target.none().environment())
+            .filter(rule -> rule.approvers().stream().allMatch(this::meansOwner))
+            .isPresent()) {
+      subject.warning(
+          RunbookError.GATE_UNPASSABLE,
+          place,
+          "the gate of \"%s\" asks @owner, and a run without a target has no owner"
+              .formatted(node.step().name()),
+          "give the runbook a target, or name a group under \"policy\" in tasuki.yml");
+    }
     List<Somewhere> targets = targets(subject.definition().target());
     List<String> stuck = new ArrayList<>();
     for (Somewhere target : targets) {
@@ -85,6 +97,12 @@ public final class GatesPassable implements Rule {
         "nobody can pass the gate of \"%s\" (%s) on %s"
             .formatted(node.step().name(), risk.word(), String.join("; ", stuck));
     return Optional.of(new Unpassable(place, message, stuck.size() == targets.size()));
+  }
+
+  private static boolean hasNoTarget(Subject subject) {
+    return subject.definition().target() == TargetKind.NONE
+        && subject.outline().placedSteps().stream()
+            .allMatch(placed -> placed.step().cover().target().isEmpty());
   }
 
   private Optional<TasukiConfiguration.Rule> rule(Risk risk, String environment) {

@@ -1,0 +1,120 @@
+package dev.tasuki.activities.systems.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.outbound.KnownSecrets;
+import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.activities.outbound.RawAnswer;
+import dev.tasuki.catalogue.answer.CredentialMasking;
+import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.catalogue.http.HttpRequest.Output;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** What a run gets of an answer: bounded, without credentials, and fit for expressions. */
+final class KeptAnswer {
+  private static final int READ_KIBIBYTES = 1024;
+
+  /** Well below what a history takes: a change that was made must not fail for its answer. */
+  private static final int CHANGE_KIBIBYTES = 32;
+
+  private static final int DEEPEST = 32;
+
+  private static final Pattern SECRET_FIELD =
+      Pattern.compile("(?i).*(secret|authorization|cookie)");
+
+  private final KnownSecrets secrets;
+
+  private KeptAnswer(KnownSecrets secrets) {
+    this.secrets = secrets;
+  }
+
+  /** Fails if it is too large, since a part would be taken for the whole. */
+  static Output ofRead(String system, RawAnswer answer) {
+    return new Output(
+        answer.status(),
+        body(answer, READ_KIBIBYTES)
+            .orElseThrow(
+                () ->
+                    new RunbookException(
+                        RunbookError.TARGET_INVALID, Text.of("request.large", system, DEEPEST))),
+        false);
+  }
+
+  static Output ofChange(RawAnswer answer) {
+    Optional<Object> body = body(answer, CHANGE_KIBIBYTES);
+    return new Output(answer.status(), body.orElse(Map.of()), body.isEmpty());
+  }
+
+  /** Whether a text has a mark from an answer, which would overwrite the real credential. */
+  static boolean isMasked(String text) {
+    return text.contains(CredentialMasking.MARK) || text.contains(KnownSecrets.REMOVED);
+  }
+
+  private static Optional<Object> body(RawAnswer answer, int kibibytes) {
+    if (answer.cut()
+        || answer.text().length() > READ_KIBIBYTES << 10
+        || answer.json().filter(json -> isDeeper(json, DEEPEST)).isPresent()) {
+      return Optional.empty();
+    }
+    KeptAnswer kept = new KeptAnswer(answer.secrets());
+    Object body =
+        answer.json().map(json -> kept.value("", json)).orElseGet(() -> kept.text(answer.text()));
+    return Optional.of(body)
+        .filter(_ -> Json.write(body).getBytes(UTF_8).length <= kibibytes << 10);
+  }
+
+  private static boolean isDeeper(JsonNode json, int levels) {
+    return json.isContainerNode()
+        && (levels == 0 || json.valueStream().anyMatch(inner -> isDeeper(inner, levels - 1)));
+  }
+
+  /** Expressions have no null, so it is left out. */
+  private Object value(String key, JsonNode json) {
+    if (json.isArray()) {
+      return json.valueStream()
+          .filter(item -> !item.isNull())
+          .map(item -> value(key, item))
+          .toList();
+    }
+    if (json.isTextual()) {
+      return CredentialMasking.hides(key, json) || SECRET_FIELD.matcher(key).matches()
+          ? CredentialMasking.MARK
+          : text(json.textValue());
+    }
+    if (json.isBoolean()) {
+      return json.booleanValue();
+    }
+    if (json.isNumber()) {
+      return number(json);
+    }
+    SortedMap<String, Object> fields = new TreeMap<>();
+    json.propertyStream()
+        .filter(field -> !field.getValue().isNull())
+        .forEach(
+            field -> fields.put(text(field.getKey()), value(field.getKey(), field.getValue())));
+    return fields;
+  }
+
+  /** One that expressions cannot hold stays exact as text. */
+  private static Object number(JsonNode json) {
+    if (json.isIntegralNumber()) {
+      return json.canConvertToLong() ? (Object) json.longValue() : json.asText();
+    }
+    return Double.isFinite(json.doubleValue()) ? (Object) json.doubleValue() : json.asText();
+  }
+
+  private String text(String text) {
+    String plain = secrets.removedFromData(OutsideText.lines(text, Integer.MAX_VALUE));
+    String masked = Masks.over(plain);
+    return masked.equals(plain) ? plain : masked.replace("***", CredentialMasking.MARK);
+  }
+}

@@ -1,0 +1,165 @@
+package dev.tasuki.configuration.systems;
+
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.http.DeclaredRequest;
+import dev.tasuki.catalogue.http.DeclaredRequest.Idempotency;
+import dev.tasuki.catalogue.http.PathPattern;
+import dev.tasuki.configuration.Binder;
+import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.values.type.DurationText;
+import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads the {@code requests} of a system of kind {@code http}. */
+final class RequestsReader {
+  private static final Duration SHORTEST_WINDOW = Duration.ofMinutes(10);
+  private static final ValueForm<String> METHOD =
+      ValueForm.oneOf(DeclaredRequest.METHODS, "method", "methods");
+  private static final ValueForm<String> RISK =
+      ValueForm.oneOf(
+          Stream.of(Risk.values()).filter(Risk::lasts).map(Risk::word).toList(), "risk", "risks");
+  private static final ValueForm<String> QUERY =
+      SystemsReader.like(
+          "(?!(?i:[_$](http)?method|x-http-method-override)$)[-\\w.\\[\\]$]{1,63}", "env");
+  private static final ValueForm<String> HEADER =
+      SystemsReader.like("[A-Za-z][-\\w]{0,62}", "X-Request-Reason");
+
+  /** By these a server or a proxy frames a request, or chooses its host, path or method. */
+  private static final Pattern ROUTING =
+      Pattern.compile(
+          "(?i)host|connection|content-length|transfer-encoding|te|trailer|upgrade|expect|forwarded"
+              + "|destination|proxy-.*|x-(host|forwarded-.*|original-.*|rewrite-url|envoy-.*)"
+              + "|x-(http-)?method(-override)?");
+
+  private static final Pattern CREDENTIAL = Pattern.compile("(?i)authorization|cookie");
+
+  private final String system;
+  private final List<String> secretHeaders;
+  private final List<DeclaredRequest> requests = new ArrayList<>();
+
+  private RequestsReader(String system, List<String> secretHeaders) {
+    this.system = system;
+    this.secretHeaders = secretHeaders;
+  }
+
+  static List<DeclaredRequest> requests(String system, List<String> secretHeaders, Binder in) {
+    RequestsReader reader = new RequestsReader(system, secretHeaders);
+    in.yaml().require("requests");
+    return in.list("requests", "a request", reader::request).stream()
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<DeclaredRequest> request(Binder in) {
+    Optional<String> method = in.required("method", METHOD);
+    Optional<PathPattern> path = in.required("path", RequestsReader::path);
+    Optional<Risk> risk =
+        in.value("risk", RISK).map(word -> Risk.valueOf(word.toUpperCase(Locale.ROOT)));
+    List<String> query = in.values("query", QUERY);
+    Optional<Idempotency> idempotency = idempotency(in);
+    List<String> taken =
+        Stream.concat(secretHeaders.stream(), idempotency.map(Idempotency::header).stream())
+            .toList();
+    List<String> headers = in.values("headers", ownHeader(taken));
+    Optional<PathPattern> probe = in.value("probe", RequestsReader::path);
+    if (method.isEmpty() || path.isEmpty()) {
+      return Optional.empty();
+    }
+    DeclaredRequest request =
+        new DeclaredRequest(
+            system,
+            method.get(),
+            path.get(),
+            risk.orElse(Risk.READ),
+            query.stream().distinct().toList(),
+            headers.stream().distinct().toList(),
+            idempotency,
+            probe);
+    check(request, in);
+    requests.add(request);
+    return Optional.of(request);
+  }
+
+  private void check(DeclaredRequest request, Binder in) {
+    if (DeclaredRequest.reads(request.method())) {
+      for (String key : List.of("risk", "idempotency-header", "probe")) {
+        if (in.has(key)) {
+          in.refuse(key, "GET and HEAD only read, and have no \"%s\"".formatted(key), "remove it");
+        }
+      }
+    } else {
+      in.yaml().require("risk");
+    }
+    if (requests.stream()
+        .anyMatch(one -> one.is(system, request.method(), request.path().text()))) {
+      in.refuse("path", "this method and path are declared twice", "remove it");
+    }
+    request.probe().stream()
+        .flatMap(probe -> probe.placeholders().stream())
+        .filter(name -> !request.path().placeholders().contains(name))
+        .forEach(
+            name ->
+                in.refuse(
+                    "probe",
+                    "the request's path has no placeholder \"%s\"".formatted(name),
+                    "use only the placeholders of the path"));
+  }
+
+  private Optional<Idempotency> idempotency(Binder in) {
+    Duration window =
+        in.value(
+                "idempotency-window",
+                (value, _) ->
+                    DurationText.parse(value.text())
+                        .filter(given -> given.compareTo(SHORTEST_WINDOW) >= 0)
+                        .or(() -> in.isNo(value, "value for this key", "write 10m or more")))
+            .orElse(SHORTEST_WINDOW);
+    if (in.has("idempotency-window")) {
+      in.yaml().require("idempotency-header");
+    }
+    return in.value("idempotency-header", ownHeader(secretHeaders))
+        .map(header -> new Idempotency(header, window));
+  }
+
+  static Optional<PathPattern> path(Scalar value, Binder in) {
+    return PathPattern.parse(value.text())
+        .or(
+            () ->
+                in.isNo(
+                    value,
+                    "path of a request",
+                    "write a path below the url, such as \"/flags/{flag}\", without a query or a wildcard"));
+  }
+
+  /** The name of a header that leaves the request where it is. */
+  static Optional<String> header(Scalar value, Binder in) {
+    if (ROUTING.matcher(value.text().replace('_', '-')).matches()) {
+      in.refuse(
+          value.place(),
+          "the header \"%s\" could send the request elsewhere".formatted(value.text()),
+          "remove it");
+      return Optional.empty();
+    }
+    return HEADER.read(value, in);
+  }
+
+  private static ValueForm<String> ownHeader(List<String> taken) {
+    return (value, in) -> {
+      if (CREDENTIAL.matcher(value.text()).matches()
+          || taken.stream().anyMatch(value.text()::equalsIgnoreCase)) {
+        in.refuse(
+            value.place(),
+            "the header \"%s\" carries a credential or the idempotency key".formatted(value.text()),
+            "remove it, and write credentials as token or under secret-headers");
+        return Optional.empty();
+      }
+      return header(value, in);
+    };
+  }
+}
