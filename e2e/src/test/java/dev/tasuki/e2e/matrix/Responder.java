@@ -196,6 +196,11 @@ final class Responder {
     var _ = order(view, held.path(), held.revision(), order);
   }
 
+  /** Says what is to become of a held step. */
+  void order(RunView view, RunView.Held held, WayOn way) {
+    var _ = order(view, held.path(), held.revision(), new Plan.Manner(way, false));
+  }
+
   private boolean order(RunView view, String path, int revision, Plan.Manner order) {
     String what = path + " " + revision + " " + order;
     String click = clicks.computeIfAbsent(what, _ -> UUID.randomUUID().toString());

@@ -68,6 +68,7 @@ final class Rig implements AutoCloseable {
   private final WorkflowClient client;
   private final int history;
   private ChildProcess server;
+  private String systems = "";
   private final AtomicInteger started = new AtomicInteger();
 
   Rig() {
@@ -136,6 +137,11 @@ final class Rig implements AutoCloseable {
             httpPort,
             0,
             history));
+  }
+
+  /** Adds these lines to the configuration of the workers that start from now on. */
+  void systems(String yaml) {
+    systems = yaml;
   }
 
   int temporalPort() {
@@ -222,7 +228,8 @@ final class Rig implements AutoCloseable {
           keys: { verifying: [{ id: matrix, public: "%s" }] }
           """
                   .formatted(temporal, management, more, keys.publicText())
-              + journal.configuration());
+              + journal.configuration()
+              + systems);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + configuration, e);
     }
