@@ -6,6 +6,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.configuration.TasukiConfiguration.Allowance;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.record.Target;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,6 +41,10 @@ public final class PolicyCheckup implements Checkup {
             .distinct()
             .sorted()
             .toList();
+    if (environments.isEmpty() && !configuration.systems().requests().isEmpty()) {
+      // Runbooks without a target can still change a team's own API.
+      environments = List.of(Target.none().environment());
+    }
     if (environments.isEmpty()) {
       return List.of(Diagnosis.leftOut(part(), messages.text("policy.nowhere")));
     }

@@ -94,6 +94,22 @@ final class PartsTest {
   }
 
   @Test
+  void withOnlyAnOwnApiThePolicyIsCheckedForRunsWithoutATarget() throws IOException {
+    TasukiConfiguration configuration =
+        Read.configuration(
+            folder,
+            """
+            systems:
+              cache:
+                kind: http
+                url: https://cache.example.com
+                requests: [{ method: POST, path: /purge, risk: reversible }]
+            """);
+    assertThat(wrong(new PolicyCheckup(configuration, Locale.ENGLISH).look()))
+        .anyMatch(line -> line.contains("verbs: [execute], environments: [production],"));
+  }
+
+  @Test
   void aRunbookWithAnErrorIsLeftOutWithItsFirstErrorAndTheOthersAreLoaded() throws IOException {
     Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
     Files.writeString(runbooks.resolve("bad.yaml"), "runbook: bad\ntitel: x\nsteps: []\n");
