@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -158,6 +159,23 @@ class GoBuildTest {
     String named = new String(ahead.start().getInputStream().readAllBytes(), UTF_8);
 
     assertThat(cache("").fetchKubernetes().etcd().getParent()).isEqualTo(Path.of(named.strip()));
+  }
+
+  @Test
+  void whatTheLauncherInstallsAheadIsNamedAsTheCacheNamesIt() throws Exception {
+    Map<String, String> environment = Map.of("XDG_CACHE_HOME", folder.toString());
+    ProcessBuilder ahead = new ProcessBuilder(HOME.resolve("tools/ahead").toString(), "--folder");
+    ahead.environment().putAll(environment);
+
+    String named = new String(ahead.start().getInputStream().readAllBytes(), UTF_8);
+
+    assertThat(
+            new CacheFolder(environment, _ -> {}, Messages.of(ToolsCache.class, Locale.ENGLISH))
+                .of(
+                    "python",
+                    List.of(HOME.resolve("tools/requirements.txt")),
+                    Files::createDirectory))
+        .isEqualTo(Path.of(named.strip()));
   }
 
   @Test
