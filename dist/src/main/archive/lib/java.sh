@@ -54,6 +54,8 @@ command_line() {
   case $command in
   worker | starter | up) options="" ;; # the options are for what these start
   audit) archive=${archive%.jsa}-audit.jsa ;; # it shares few classes with the commands on runbooks
+  abort | answer | approve | deny | done | locks | open | pause | plan | resume | retry | runs | show | skip | start | undo)
+    archive=${archive%.jsa}-client.jsa ;; # nor do those that only ask the starter
   # It holds all files at once, keeps what outlives one collection, and ends before compiled code would need one.
   # It is over in seconds, so its code is compiled sooner than usual.
   check) options="-Xmx384m -XX:MaxTenuringThreshold=1 -XX:ReservedCodeCacheSize=128m -XX:Tier3InvocationThreshold=60 -XX:Tier3MinInvocationThreshold=30 -XX:Tier3CompileThreshold=500 $options" ;;
@@ -73,7 +75,7 @@ command_line() {
     exec "$java_home/bin/java" -XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=$archive" "$@"
   fi
   case $command in
-  audit | check | describe | runbooks) [ -w "${archive%/*}" ] || exec "$java_home/bin/java" "$@" ;;
+  audit | check | describe | runbooks | runs | show) [ -w "${archive%/*}" ] || exec "$java_home/bin/java" "$@" ;;
   *) exec "$java_home/bin/java" "$@" ;; # loads other classes than most commands
   esac
   # Moved into place once it is whole: Java would never repair a partial one.

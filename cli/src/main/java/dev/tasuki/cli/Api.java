@@ -82,6 +82,10 @@ public final class Api {
     return exchange(request(path).GET().build()).body();
   }
 
+  void close() {
+    client.shutdownNow();
+  }
+
   /** Text as one segment of a path, or one value of a query. */
   public static String encoded(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -39,12 +40,22 @@ public abstract class ServerCommand extends OutputCommand {
           "A token file that only its owner can read. Default: TASUKI_TOKEN, then ~/.config/tasuki/credentials.")
   @Nullable Path credentials;
 
+  private final List<Api> opened = new ArrayList<>();
+
   public final Api api() {
     return api(base(), token());
   }
 
   final Api api(URI base, String token) {
-    return new Api(base, token, CommandOutbound.of(terminal()), messages(), terminal().language());
+    opened.add(
+        new Api(base, token, CommandOutbound.of(terminal()), messages(), terminal().language()));
+    return opened.getLast();
+  }
+
+  /** The JVM waits 300 ms at its exit for the thread of an open HTTP client. */
+  @Override
+  final void release() {
+    opened.forEach(Api::close);
   }
 
   final URI base() {

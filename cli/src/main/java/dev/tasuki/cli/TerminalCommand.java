@@ -43,8 +43,15 @@ public abstract class TerminalCommand implements Callable<Integer> {
 
   @Override
   public final Integer call() throws Exception {
-    return execute().number();
+    try {
+      return execute().number();
+    } finally {
+      release();
+    }
   }
+
+  /** Closes what the command has opened, however it ended. */
+  void release() {}
 
   public abstract ExitCode execute() throws Exception;
 
