@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.documents.MarkdownPage;
 import dev.tasuki.e2e.documents.OtherPrograms;
@@ -63,6 +64,24 @@ final class ArchiveIT {
   @Test
   void itShowsTheShippedRunbooks() throws Exception {
     assertThat(tasuki("runbooks", "KubeNodeNotReady")).contains("node-replace");
+  }
+
+  @Test
+  void checkNamesADeletedJarThatARunbookNeeds() throws Exception {
+    String runbook = installed.resolve("runbook-defs/library/databases/db-failover").toString();
+    SdkJars jars = new SdkJars(installed.resolve("lib").resolve(sdkCore()));
+    Path jar = jars.ofService("elasticache");
+    Path aside = Files.move(jar, folder.resolve("aside.jar"));
+    try {
+      assertThat(tasuki("check", runbook))
+          .contains("db-failover.yaml", "TSK504", jar.toString(), "1 warning");
+    } finally {
+      Files.move(aside, jar);
+    }
+  }
+
+  private static String sdkCore() {
+    return SdkJars.installed().orElseThrow().core().getFileName().toString();
   }
 
   @Test

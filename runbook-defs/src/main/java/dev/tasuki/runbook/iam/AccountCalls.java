@@ -62,6 +62,13 @@ final class AccountCalls {
     return found.calls;
   }
 
+  /** The same in whichever account. */
+  static List<WrittenCall> anywhere(PinnedRunbook pinned) {
+    AccountCalls found = new AccountCalls(pinned, Set.of());
+    found.runbook(pinned.definition(), false);
+    return found.calls;
+  }
+
   private void runbook(RunbookDefinition runbook, boolean here) {
     if (seen.add("runbook " + runbook.id() + here)) {
       runbook.premise().forEach(use -> guard(use, here));

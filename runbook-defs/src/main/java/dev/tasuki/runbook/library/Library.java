@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.library;
 
 import dev.tasuki.catalogue.Catalogue;
+import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -8,6 +9,7 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.customise.Customised;
+import dev.tasuki.runbook.iam.MissingJars;
 import dev.tasuki.runbook.parse.EachFile;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -219,6 +221,13 @@ public final class Library {
         .forEach(problems::add);
     Customised customised = Customised.of(checked, configuration, ShippedFiles.folders().keySet());
     problems.addAll(customised.allProblems());
+    SdkJars.installed()
+        .map(MissingJars::new)
+        .ifPresent(
+            missing ->
+                customised.runbooks().values().stream()
+                    .filter(runbook -> names.contains(runbook.source().file()))
+                    .forEach(runbook -> problems.addAll(missing.warnings(runbook))));
     EachFile.map(
             files.stream().filter(file -> file.file().endsWith(TEST)).toList(),
             file -> problemsOfTest(file, tested(customised.runbooks())))

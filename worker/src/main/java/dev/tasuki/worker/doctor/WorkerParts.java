@@ -15,6 +15,7 @@ import dev.tasuki.activities.systems.pager.PageGroups;
 import dev.tasuki.activities.systems.pager.PagerDutyScheduleCheckup;
 import dev.tasuki.activities.systems.pager.PagerDutySchedules;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.catalogue.permission.ClusterRoles;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
@@ -121,6 +122,9 @@ final class WorkerParts implements AutoCloseable {
                         configuration.slack().orElseThrow().api()))
             .orElseGet(() -> new LeftOut("slack", messages.text("slack.none"))));
     CompletableFuture<Library> library = CompletableFuture.supplyAsync(this::library);
+    SdkJars.installed()
+        .filter(jars -> !jars.missing().isEmpty())
+        .ifPresent(jars -> all.add(new JarsCheckup(jars, library::join, language)));
     CompletableFuture<SortedMap<String, ClusterRoles>> roles =
         library.thenApply(WorkerParts::roles);
     CompletableFuture<List<PinnedRunbook>> pinned =

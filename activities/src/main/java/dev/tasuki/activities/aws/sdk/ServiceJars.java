@@ -1,14 +1,13 @@
 package dev.tasuki.activities.aws.sdk;
 
 import dev.tasuki.catalogue.aws.operation.AwsService;
+import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.net.MalformedURLException;
-import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -18,9 +17,6 @@ import software.amazon.awssdk.core.SdkClient;
 /**
  * Opens the jar of a service when its first class is needed. On the class path, each JVM would read
  * the directories of a hundred large jars at its start, and keep them in its heap.
- *
- * <p>The jars are found from that of {@code sdk-core}: in the same folder of an installation, or in
- * the same Maven repository.
  */
 final class ServiceJars extends URLClassLoader {
   private static final Pattern OF_SERVICE =
@@ -48,21 +44,11 @@ final class ServiceJars extends URLClassLoader {
     Matcher service = OF_SERVICE.matcher(name);
     if (service.matches() && opened.add(service.group(1))) {
       try {
-        Path core =
-            Path.of(SdkClient.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        addURL(beside(core, service.group(1)).toUri().toURL());
-      } catch (URISyntaxException | MalformedURLException e) {
+        addURL(SdkJars.installed().orElseThrow().ofModule(service.group(1)).toUri().toURL());
+      } catch (MalformedURLException e) {
         throw new ClassNotFoundException(name, e);
       }
     }
     return super.findClass(name);
-  }
-
-  static Path beside(Path core, String module) {
-    String version = String.valueOf(core.getFileName()).replaceAll("^sdk-core-|\\.jar$", "");
-    String jar = module + "-" + version + ".jar";
-    return core.resolveSibling("").endsWith(Path.of("sdk-core", version))
-        ? core.resolveSibling(Path.of("..", "..", module, version, jar)).normalize()
-        : core.resolveSibling(jar);
   }
 }

@@ -13,6 +13,7 @@ import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.catalogue.aws.operation.AwsServices;
+import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -169,9 +170,9 @@ class SdkCallsTest {
 
   @Test
   void jarsAreFoundInAnInstallationAndInARepository() {
-    assertThat(ServiceJars.beside(Path.of("/lib/sdk-core-2.1.jar"), "eks"))
-        .isEqualTo(Path.of("/lib/eks-2.1.jar"));
-    assertThat(ServiceJars.beside(Path.of("/r/sdk-core/2.1/sdk-core-2.1.jar"), "eks"))
+    assertThat(new SdkJars(Path.of("/lib/sdk-core-2.1.jar")).ofService("logs"))
+        .isEqualTo(Path.of("/lib/cloudwatchlogs-2.1.jar"));
+    assertThat(new SdkJars(Path.of("/r/sdk-core/2.1/sdk-core-2.1.jar")).ofModule("eks"))
         .isEqualTo(Path.of("/r/eks/2.1/eks-2.1.jar"));
   }
 

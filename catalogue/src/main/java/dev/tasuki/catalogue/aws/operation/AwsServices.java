@@ -8,13 +8,14 @@ import java.util.stream.Stream;
 
 /** The services of {@code services.txt}. Each is read when it is first asked for. */
 public final class AwsServices {
-  private static final List<String> NAMES =
+  private static final List<String[]> LINES =
       OperationFiles.text("services.txt")
           .orElseThrow()
           .lines()
           .filter(line -> !line.startsWith("#"))
-          .map(line -> line.substring(0, line.indexOf(' ')))
+          .map(line -> line.split(" ", 2))
           .toList();
+  private static final List<String> NAMES = LINES.stream().map(line -> line[0]).toList();
   private static final Map<String, AwsService> READ = new ConcurrentHashMap<>();
 
   private AwsServices() {}
@@ -22,6 +23,11 @@ public final class AwsServices {
   /** Sorted. */
   public static List<String> names() {
     return NAMES;
+  }
+
+  /** The module of the AWS SDK for one of {@link #names}. */
+  static String moduleOf(String name) {
+    return LINES.get(NAMES.indexOf(name))[1];
   }
 
   public static Optional<AwsService> find(String name) {
