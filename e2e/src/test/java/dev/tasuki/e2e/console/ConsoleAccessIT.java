@@ -178,6 +178,9 @@ final class ConsoleAccessIT {
     assertThat(visitor.post(visitor.get(link).form("INC-2026-0007")).header("Location"))
         .isEqualTo("/console/incidents/INC-2026-0007");
     assertThat(signedIn(visitor)).isTrue();
+    assertThat(visitor.get(link).header("Location"))
+        .as("clicked again")
+        .isEqualTo("/console/incidents/INC-2026-0007");
   }
 
   @Test

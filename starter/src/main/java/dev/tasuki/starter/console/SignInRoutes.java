@@ -1,6 +1,7 @@
 package dev.tasuki.starter.console;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.identity.BrowserLogins;
 import dev.tasuki.starter.identity.ConsoleSessions;
@@ -96,12 +97,18 @@ final class SignInRoutes {
   HttpResponse<?> link(HttpRequest<?> request) {
     return anonymous(
         request,
-        browser ->
-            visits.signInPage(
-                browser,
-                HttpStatus.OK,
-                links.member(browser.query().get("code")),
-                Optional.empty()));
+        browser -> {
+          try {
+            String member = links.member(browser.query().get("code"));
+            return visits.signInPage(browser, HttpStatus.OK, member, Optional.empty());
+          } catch (RunbookException e) {
+            // Whoever has signed in with it, and clicks it again, wants its page.
+            if (e.error() != RunbookError.UNAUTHENTICATED || visits.session(browser).isEmpty()) {
+              throw e;
+            }
+            return HttpResponse.seeOther(URI.create(next(browser.query().get("next"))));
+          }
+        });
   }
 
   @Post(SignInLinks.PATH)

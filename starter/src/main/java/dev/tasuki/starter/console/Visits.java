@@ -122,6 +122,10 @@ public final class Visits {
     return new Browser(request, configuration.console().orElseThrow());
   }
 
+  Optional<ConsoleSessions.Session> session(Browser browser) {
+    return browser.cookie(Browser.SESSION).flatMap(sessions::read);
+  }
+
   /** The page to sign in, with why the request was refused. */
   MutableHttpResponse<?> refused(Browser browser, RunbookException why) {
     audit.refused("access", browser.peer(), browser.request().getPath(), why);
@@ -152,8 +156,7 @@ public final class Visits {
       Browser browser, Supplier<FormValues> form, Function<Visit, MutableHttpResponse<?>> then) {
     try {
       browser.checkPrivate();
-      Optional<ConsoleSessions.Session> session =
-          browser.cookie(Browser.SESSION).flatMap(sessions::read);
+      Optional<ConsoleSessions.Session> session = session(browser);
       if (session.isEmpty()) {
         String unsent = browser.request().getMethod() == HttpMethod.POST ? "&unsent=1" : "";
         return browser.polls()
