@@ -1,4 +1,5 @@
 @import dev.tasuki.runbook.customise.SettingLines
+@import dev.tasuki.starter.console.Addresses
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.runbook.RunbookScreen
@@ -17,16 +18,16 @@
   <div class="columns wide-aside">
     <div class="stack">
       @if(!plan.open().isEmpty())
-        <div class="banner waiting"><div><strong>${words.text("plan.open")}</strong><ul>@for(String line : plan.open())<li>${line}</li>@endfor</ul></div></div>
+        <p class="banner waiting"><span><strong>${words.text("plan.open")}</strong> <a href="${Addresses.historyOf(plan.target().name())}">${words.text("plan.open.show")}</a></span></p>
       @endif
       <section class="card">
         <h2>${words.text("plan.changes")}</h2>
-        @for(var change : plan.changes().stream().distinct().toList())
+        @for(var change : page.changes())
           <div class="row">
             @template.parts.icon(name = "bolt", tone = "busy")
             <div class="grow">
               <strong>${change.title().isEmpty() ? change.step() : change.title()}</strong>
-              <p class="muted">${words.text("undo", words.said(change.undoText()))}</p>
+              <p class="muted">${words.undo(change.undoText(), change.risk())}</p>
             </div>
             <div class="end">
               @if(change.gate().isEmpty())@template.parts.badge(tone = Tone.HELD, label = words.text("plan.unasked"))@endif
@@ -66,7 +67,7 @@
         @if(page.request().reason().isPresent())<dt>${words.text("reason")}</dt><dd>${page.request().reason().get()}</dd>@endif
         @if(page.request().incident().isPresent())<dt>${words.text("incident")}</dt><dd>${page.request().incident().get()}</dd>@endif
       </dl>
-      @template.parts.values(words = words, values = plan.parameters())
+      @template.parts.values(words = words, values = words.parameters(plan.parameters()))
       @template.parts.form(visit = visit, form = page.start())
       @template.parts.form(visit = visit, form = page.edit())
     </aside>

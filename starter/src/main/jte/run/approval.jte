@@ -30,7 +30,7 @@
           @else
             <p>${words.text("approval.unforeseen")}</p>
           @endfor
-          <p class="muted">${words.undo(step.undoText())}</p>
+          <p class="muted">${words.undo(step.undoText(), step.risk())}</p>
         </li>
       @else
         <li><p>${words.text("approval.later")}</p></li>

@@ -28,7 +28,7 @@
     @endfor
   </dl>
   @if(!run.parameters().isEmpty())
-    <details class="more" id="parameters"><summary>${words.text("parameters")}</summary>@template.parts.values(words = words, values = run.parameters())</details>
+    <details class="more" id="parameters"><summary>${words.text("parameters")}</summary>@template.parts.values(words = words, values = words.parameters(run.parameters()))</details>
   @endif
   @if(!run.outputs().isEmpty())
     <details class="more" id="outputs"><summary>${words.ofRuns("outputs")}</summary>@template.parts.values(words = words, values = run.outputs())</details>

@@ -5,7 +5,7 @@
 @param RunScreen page
 !{var words = visit.words(); var run = page.run();}
 !{var tells = !run.state().ended() && page.shown().isEmpty();}
-@if(run.agent().isPresent() || page.reason().isPresent() || !run.wrong().isEmpty() || run.state().ended() || tells || !page.next().isEmpty())
+@if(run.agent().isPresent() || page.reason().isPresent() || !page.finding().isEmpty() || run.state().ended() || tells || !page.next().isEmpty())
   <section class="card pad summary">
     @if(run.agent().isPresent())
       <div class="banner held">
@@ -18,11 +18,11 @@
     @if(page.reason().isPresent())
       <div><h2>${words.text("reason")}</h2><p class="written">${page.reason().get()}</p></div>
     @endif
-    @if(!run.wrong().isEmpty())
-      <div><h2>${words.text("run.finding")}</h2><p class="written">${words.said(run.wrongText())}</p></div>
+    @if(!page.finding().isEmpty())
+      <div><h2>${words.text("run.finding")}</h2><p class="written">${words.said(page.finding())}</p></div>
     @endif
     @if(run.state().ended())
-      <div><h2>${words.text("run.result")}</h2><p class="written sentence">${words.said(run.result())}</p></div>
+      <div><h2>${words.text("run.result")}</h2><p class="written">${words.said(run.result())}</p></div>
     @elseif(tells)
       <div><h2>${words.text("run.now")}</h2><p class="written sentence">${NowText.of(run, words.language(), words.zone())}</p></div>
     @endif

@@ -107,6 +107,7 @@ final class ConsolePicturesIT {
             "faults: [{ operation: 'autoscaling:TerminateInstanceInAutoScalingGroup', fault: denied, times: 1 }]");
     denied.approve(held);
     var _ = denied.await(held, "is held", view -> view.state() == RunState.HELD);
+    assertThat(await(hanako, runPath(held), "TSK405").text()).doesNotContain("terminate: ", "PT5S");
     String form =
         execute(taro, "by-hand", "reason", in("The first provider times out", "プロバイダーがタイムアウトするため"));
     String proposed =

@@ -20,6 +20,10 @@ public final class Addresses {
     return ConsoleLinks.ROOT + "/runbooks/" + WebUi.encoded(id);
   }
 
+  public static String historyOf(String target) {
+    return ConsoleLinks.ROOT + "/history?target=" + WebUi.encoded(target);
+  }
+
   /** Whether an address that a user or an alert gave may become a link. */
   public static boolean isWeb(String address) {
     return MarkdownText.link(address).isPresent();

@@ -1,5 +1,6 @@
 package dev.tasuki.starter.console;
 
+import dev.tasuki.catalogue.Risk;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.record.Mode;
@@ -9,16 +10,23 @@ import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Texts, times and durations in the reader's language and time zone. Nothing is escaped. */
 public final class Words {
+  private static final Pattern STORED_DURATION =
+      Pattern.compile("PT(?=\\d)(\\d{1,6}H)?(\\d{1,2}M)?(\\d{1,2}S)?");
+
   private final Locale language;
   private final ZoneId zone;
   private final Instant now;
@@ -59,8 +67,11 @@ public final class Words {
     return LocalTimes.in(text, language, zone);
   }
 
-  /** Whether a step can be undone, and why not; without the names of actions. */
-  public String undo(Text undo) {
+  /**
+   * Whether a step can be undone, and why not; without the names of actions. Empty where the name
+   * of its risk says that already.
+   */
+  public String undo(Text undo, String risk) {
     return undo.argumentOf("none", 0)
         .map(why -> text("undo.none", said(why)))
         .or(() -> undo.argumentOf("not-needed", 0).map(why -> text("undo.needless", said(why))))
@@ -68,7 +79,7 @@ public final class Words {
             () ->
                 undo.isEmpty() || undo.equals(Text.of("none.2"))
                     ? text("undo.unknown")
-                    : text("undo.possible"));
+                    : risk.equals(Risk.REVERSIBLE.word()) ? "" : text("undo.possible"));
   }
 
   /** The word of a run's state. Whoever writes to Temporal may have made one up. */
@@ -125,6 +136,17 @@ public final class Words {
       return text("span.instant");
     }
     return new Wording(language, zone).text("plain", span);
+  }
+
+  /** With durations as users type them. */
+  public Map<String, Object> parameters(Map<String, Object> checked) {
+    Map<String, Object> shown = new TreeMap<>(checked);
+    shown.replaceAll(
+        (_, value) ->
+            value instanceof String text && STORED_DURATION.matcher(text).matches()
+                ? DurationText.write(Duration.parse(text))
+                : value);
+    return shown;
   }
 
   /** Text as it is, anything else as JSON. */

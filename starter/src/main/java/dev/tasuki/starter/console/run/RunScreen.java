@@ -6,6 +6,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -40,6 +41,16 @@ public record RunScreen(
   /** The outermost run, if a step of another has started this one. */
   public Optional<String> parent() {
     return Optional.of(SignedHead.rootOf(run.id())).filter(root -> !root.equals(run.id()));
+  }
+
+  /** What is wrong, without the held steps, which have cards of their own. */
+  public Text finding() {
+    List<String> holds = run.held().stream().map(it -> it.path() + ": " + it.why()).toList();
+    if (holds.isEmpty()) {
+      return run.wrongText();
+    }
+    List<Text> parts = holds.contains(run.wrong()) ? List.of() : run.wrongText().parts();
+    return Text.join(" · ", parts.stream().filter(it -> !holds.contains(it.english())).toList());
   }
 
   /** What a member or another system gave as the reason, unless the finding says the same. */
