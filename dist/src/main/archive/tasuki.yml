@@ -10,6 +10,8 @@ links:                               # the links in messages
   temporal-ui: http://localhost:8233 # <-- Temporal's Web UI
   starter: http://localhost:8080     # <-- where users reach the starter
 
+# console: { enabled: true }         # the web console, at links.starter: docs/operate/console.md
+
 runbooks: []                         # <-- folders with runbooks of your own, such as [runbooks]
 # shipped: [nodes, pods]             # only these of the shipped runbooks or categories; left out: all
 

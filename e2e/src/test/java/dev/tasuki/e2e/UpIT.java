@@ -2,6 +2,7 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.e2e.console.Visitor;
 import dev.tasuki.sandbox.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -71,6 +72,9 @@ final class UpIT {
           "TASUKI_TOKEN",
           Files.readString(Path.of(found("export TASUKI_TOKEN=\\$\\(cat (.*)\\)", printed()))));
       editAndRun(runbooks.resolve("node-drain.yaml"));
+      String link = found("(http\\S+/console/open\\S+)", printed());
+      Visitor visitor = new Visitor(link);
+      assertThat(visitor.follow(visitor.post(link, "")).text()).contains("Inbox", "hanako");
 
       assertThat(tasuki("up", "scenario", "node")).contains("tasuki show node-replace:prod-a:");
       assertThat(Cli.run(List.of("up", "scenario", "crashloop"), exported).text())

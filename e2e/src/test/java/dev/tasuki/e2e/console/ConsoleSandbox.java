@@ -3,7 +3,6 @@ package dev.tasuki.e2e.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.e2e.Recovery;
 import dev.tasuki.e2e.browser.Device;
 import dev.tasuki.e2e.console.Visitor.Seen;
@@ -152,10 +151,6 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
                 () -> wanted.test(last.updateAndGet(_ -> visitor.get(address))));
     assertThat(came).as(() -> address + " still shows: " + last.get().text()).isTrue();
     return last.get();
-  }
-
-  String url(String run) {
-    return sandbox.starterUrl() + ConsoleLinks.runPath(run);
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.ShownLinks;
 import dev.tasuki.sandbox.aws.scenario.AwsScenario;
 import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.scenario.FailureScenario;
@@ -312,6 +313,9 @@ public final class DemoApplication {
 
   private void links(Sandbox sandbox) {
     screen.line("");
+    new ShownLinks(sandbox)
+        .console()
+        .ifPresent(link -> screen.line(messages.text("console", link, DemoPerson.HANAKO)));
     screen.line(
         messages.text(
             "links",
