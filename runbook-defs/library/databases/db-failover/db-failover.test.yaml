@@ -218,6 +218,12 @@ cases:
   - name: a global database does not move to the region that writes
     params: { kind: global, region: us-east-1 }
     expect: { outcome: refused, ran: [], message: "the region of the secondary cluster" }
+  - name: a global database that is being created is refused
+    params: { kind: global, region: us-west-2 }
+    answers:
+      regions:
+        globalClusters: [ { status: creating, globalClusterMembers: [ { dbClusterArn: "arn:aws:rds:us-west-2:1:cluster:west" } ] } ]
+    expect: { outcome: refused, ran: [], asked: [], message: is still creating }
   - name: an alarm on a cluster proposes it
     alert: { source: cloudwatch, name: slow, account: "111122223333",
              labels: { namespace: AWS/RDS, metric: WriteLatency, DBClusterIdentifier: orders } }

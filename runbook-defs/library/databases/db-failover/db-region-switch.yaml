@@ -1,7 +1,7 @@
 block: db-region-switch
 title: Move the writer of an Aurora global database to another region
 summary: After approval, switches regions and ends the run. Give the region that takes over, since the other one may be down.
-# Refuses: a database that is switching already, or has no secondary cluster in that region.
+# Refuses: a database that is being created, is switching already, or has no secondary cluster in that region.
 parameters:
   database: { type: name, description: The global cluster }
   allowDataLoss: { type: bool, description: Do not wait for the old primary }
@@ -13,6 +13,7 @@ steps:
             params: { globalClusterIdentifier: "${params.database}" } }
     evidence: The members before the switch
     keep:
+      status: result.globalClusters[0].status
       busy: result.globalClusters[0].failoverState.status != ""
       writer: result.globalClusters[0].globalClusterMembers.filter(m, m.isWriter).map(m, m.dbClusterArn).join("")
       failoverTarget: >-
@@ -22,6 +23,9 @@ steps:
     message: ${params.database} is switching already.
   - assert: steps.regions.failoverTarget != ""
     message: ${listed(steps.regions.writer, "No cluster")} is the writer. Set "region" to the region of the secondary cluster that should take over.
+  - id: up
+    assert: '!(steps.regions.status in ["starting", "creating"])'
+    message: ${params.database} is still ${steps.regions.status}. A switch does not help; wait until it is available.
   - id: behind
     action: aws.metric
     with: { namespace: AWS/RDS, metric: AuroraGlobalDBReplicationLag, statistic: Maximum, region: "${params.region}",
