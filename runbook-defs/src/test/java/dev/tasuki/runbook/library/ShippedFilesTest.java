@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -111,6 +112,20 @@ final class ShippedFilesTest {
       assertThat(file.content().lines())
           .as(file.file())
           .noneMatch(line -> line.contains("[${") || line.contains("orValue(\"?\")}"));
+    }
+  }
+
+  /**
+   * Words go into {@code translated(…)}, and their Japanese into the table of the Japanese file. A
+   * line with a pattern for Japanese text ends with a comment that says so.
+   */
+  @Test
+  void noEnglishFileHoldsJapanese() {
+    Pattern japanese = Pattern.compile("[\\p{IsHiragana}\\p{IsKatakana}\\p{IsHan}、。（）「」]");
+    for (SourceText file : definitions()) {
+      assertThat(file.content().lines().filter(japanese.asPredicate()))
+          .as(file.file())
+          .allMatch(line -> line.endsWith("# matches Japanese input"));
     }
   }
 
