@@ -1,8 +1,3 @@
-# Changes  Nothing in the cluster or its account. It adds cleanup items, report fields and action items to the incident,
-#          opens a ticket for each action item, and closes the incident.
-# Asks     The incident commander for the report fields that are missing (incident-report-fields.yaml). No approval.
-# Refuses  Outside an incident; unless the incident is resolved; while an alert of its service fires; and while it has a
-#          cleanup item, an open run, a failed rollback or an open regulatory notification.
 runbook: incident-close-and-review
 title: Close an incident, and begin its review
 category: incident
@@ -15,6 +10,11 @@ summary: >-
   item, and closes the incident. You must sign the report yourself. It checks one cluster and its account, and removes
   nothing.
 symptoms: [the incident is over, postmortem is due, what was left behind]
+# Changes: nothing in the cluster or its account. It adds cleanup items, report fields and action items to the incident,
+#          opens a ticket for each action item, and closes the incident.
+# Asks:    the incident commander for the report fields that are missing (incident-report-fields.yaml). No approval.
+# Refuses: outside an incident; unless the incident is resolved; while an alert of its service fires; and while it has a
+#          cleanup item, an open run, a failed rollback or an open regulatory notification.
 target: cluster
 lock: incident/${run.incident}
 premise:                                  # checked again after the answer; if false, the run ends

@@ -1,7 +1,3 @@
-# Changes  Nothing in the cluster or its account: the probes (incident-probes.yaml) only read. It opens or joins an incident,
-#          which pages responders. It adds the findings, a status update and a ticket, and starts other runbooks in diagnose mode.
-# Asks     Nobody. It needs no approval.
-# Refuses  Nothing, but it ends before anyone is paged if its alert is over. A probe that fails is listed as not probed.
 runbook: incident-initial-response
 title: The first fifteen minutes of an incident
 category: incident
@@ -12,6 +8,10 @@ summary: >-
   runbook then records the findings, opens the ticket, posts the first status update, and runs up to five matching runbooks in diagnose
   mode. It changes no system. For a restricted incident, open the incident first and start this runbook in it.
 symptoms: [something is down and the cause is unknown, customers report errors, critical alert without a runbook]
+# Changes: nothing in the cluster or its account: the probes (incident-probes.yaml) only read. It opens or joins an incident,
+#          which pages responders. It adds the findings, a status update and a ticket, and starts other runbooks in diagnose mode.
+# Asks:    nobody. It needs no approval.
+# Refuses: nothing, but it ends before anyone is paged if its alert is over. A probe that fails is listed as not probed.
 target: cluster
 max-duration: 30m
 premise:                                  # checked before anyone is paged; if false, the run ends

@@ -1,10 +1,3 @@
-# Changes  For each of up to three causes, one of these: it uncordons nodes or removes a taint (nodes-admit-pods.yaml); it sets
-#          one field or raises a quota, and restarts the pods that need it (field-restore.yaml); it rolls a release back,
-#          raises a memory limit or restarts pods (workload-fix.yaml).
-# Asks     For one approval of each fix. If a field's earlier value is not recorded, a form asks for the value first.
-# Refuses  It hands over a cause that it has no fix for, an object that GitOps or an operator manages (except for a restart),
-#          and, without "protected", a Role, a Namespace and kube-system. It never removes a finalizer. A fix is held if
-#          somebody has deployed meanwhile, if too few pods would remain, or if the new memory limit fits no node.
 runbook: workload-diagnose
 title: Find out why a workload or service fails, and fix the cause
 category: pods
@@ -21,6 +14,13 @@ symptoms:
   - Service has no endpoints
   - connection refused between services
   - Deployment creates no pods
+# Changes: for each of up to three causes, one of these: it uncordons nodes or removes a taint (nodes-admit-pods.yaml); it sets
+#          one field or raises a quota, and restarts the pods that need it (field-restore.yaml); it rolls a release back,
+#          raises a memory limit or restarts pods (workload-fix.yaml).
+# Asks:    for one approval of each fix. If a field's earlier value is not recorded, a form asks for the value first.
+# Refuses: a cause that it has no fix for; an object that GitOps or an operator manages (except for a restart); without
+#          "protected", a Role, a Namespace and kube-system. It hands these over, and never removes a finalizer. A fix is held if
+#          somebody has deployed meanwhile, if too few pods would remain, or if the new memory limit fits no node.
 target: cluster
 max-duration: 90m
 premise:                                  # checked again after approval; if false, the run ends

@@ -1,7 +1,3 @@
-# Changes  After it has saved evidence, it cordons the pod's node, and replaces the labels of the pods with one that a
-#          deny-all NetworkPolicy selects. It deletes nothing, and the changes stay.
-# Asks     For one approval of both changes. Afterwards, if no way around the quarantine is known, for a test of it.
-# Refuses  Pods of a system namespace, and more pods than the limit maxPods.
 runbook: compromised-workload-quarantine
 title: Quarantine pods that may be compromised
 category: security
@@ -13,6 +9,10 @@ summary: >-
   "NOT contained" unless the network is known to enforce the policy and a responder has tested it. You must capture memory,
   revoke credentials, isolate the node, block the image and delete the pods yourself.
 symptoms: [shell in a container, crypto miner in a pod, reverse shell, container escape, pod is compromised]
+# Changes: after it has saved evidence, it cordons the pod's node, and replaces the labels of the pods with one that a
+#          deny-all NetworkPolicy selects. It deletes nothing, and the changes stay.
+# Asks:    for one approval of both changes. Afterwards, if no way around the quarantine is known, for a test of it.
+# Refuses: pods of a system namespace, and more pods than the limit maxPods.
 target: cluster
 max-duration: 8h
 lock: quarantine/${params.namespace}/${params.pod}

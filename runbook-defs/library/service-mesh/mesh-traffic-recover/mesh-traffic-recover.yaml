@@ -1,11 +1,3 @@
-# Changes  One of three things. By default, the weights of a route; it pauses Argo CD's auto-sync first (mesh-shift-in-steps.yaml).
-#          With "restart", it restarts a Deployment (mesh-restart-proxies.yaml).
-#          With "suspend", it turns an AuthorizationPolicy into a dry run for a while (mesh-policy-suspend.yaml).
-# Asks     For one approval before the change. During a suspension, a form lets a responder end it early.
-# Refuses  "restart" together with "suspend"; a move that would more than double a load that it cannot size; a policy that
-#          is not enforced. It hands over if the control plane is down, if Flux or a controller owns the route, or if there
-#          is not exactly one route and one healthy destination. It is held if that destination has too few Ready pods, or
-#          if a restart would leave too few.
 runbook: mesh-traffic-recover
 title: Move mesh traffic away from a destination that fails
 category: service-mesh
@@ -17,6 +9,14 @@ summary: >-
   while. Suspending a DENY policy allows more requests. Suspending an ALLOW policy allows every caller or, if another ALLOW
   policy remains, fewer. You must revert other changes to routes, EnvoyFilters and mesh revisions at their source.
 symptoms: [503 no healthy upstream, canary returns errors, Istio or Linkerd 5xx, proxy configuration is stale]
+# Changes: one of three things. By default, the weights of a route; it pauses Argo CD's auto-sync first (mesh-shift-in-steps.yaml).
+#          With "restart", it restarts a Deployment (mesh-restart-proxies.yaml).
+#          With "suspend", it turns an AuthorizationPolicy into a dry run for a while (mesh-policy-suspend.yaml).
+# Asks:    for one approval before the change. During a suspension, a form lets a responder end it early.
+# Refuses: "restart" together with "suspend"; a move that would more than double a load that it cannot size; a policy that
+#          is not enforced. It hands over if the control plane is down, if Flux or a controller owns the route, or if there
+#          is not exactly one route and one healthy destination. It is held if that destination has too few Ready pods, or
+#          if a restart would leave too few.
 target: cluster
 max-duration: 1h
 lock: mesh/${params.namespace}/${params.service}
