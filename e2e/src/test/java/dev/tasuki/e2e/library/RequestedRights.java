@@ -64,7 +64,8 @@ final class RequestedRights {
   private final LeastRights aws;
   private final Set<AwsRequest> earlier = Collections.newSetFromMap(new IdentityHashMap<>());
 
-  RequestedRights(Sandbox sandbox, CheckedRunbook runbook) {
+  /** {@code started} has the runbook, and those that run beside it. */
+  RequestedRights(Sandbox sandbox, CheckedRunbook runbook, List<CheckedRunbook> started) {
     this.sandbox = sandbox;
     this.cluster = (RealCluster) sandbox.kubernetes();
     this.runbook = runbook;
@@ -76,7 +77,7 @@ final class RequestedRights {
         new LeastRights(
             configuration,
             configuration.accounts().firstEntry().getValue(),
-            List.of(runbook.pin()));
+            started.stream().map(CheckedRunbook::pin).toList());
     earlier.addAll(sandbox.aws().requests());
     cluster.requestedRights().clear();
   }

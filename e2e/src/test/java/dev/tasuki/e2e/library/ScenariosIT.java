@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -35,6 +36,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(NeedsAControlPlane.class)
 final class ScenariosIT {
   private static final String SAMPLE = "crashloop";
+
+  /** The alert of the first runbook also starts a diagnosis by the second. */
+  private static final Map<String, String> BESIDE =
+      Map.of("mesh-traffic-recover", "workload-diagnose");
 
   @TempDir private static Path folder;
   @AutoClose private static ScenarioSandbox scenarios;
@@ -102,10 +107,14 @@ final class ScenariosIT {
   }
 
   private static RequestedRights allowOnly(ScenarioSandbox scenarios, FailureScenario scenario) {
-    CheckedRunbook runbook =
-        Library.load(List.of(), StandardCatalogue.get()).find(scenario.runbook()).orElseThrow();
-    scenarios.allow(List.of(runbook));
-    return new RequestedRights(scenarios.sandbox(), runbook);
+    Library library = Library.load(List.of(), StandardCatalogue.get());
+    List<CheckedRunbook> started =
+        Stream.concat(
+                Stream.of(scenario.runbook()), Stream.ofNullable(BESIDE.get(scenario.runbook())))
+            .map(id -> library.find(id).orElseThrow())
+            .toList();
+    scenarios.allow(started);
+    return new RequestedRights(scenarios.sandbox(), started.getFirst(), started);
   }
 
   private static ScenarioAudience printing(String name) {
