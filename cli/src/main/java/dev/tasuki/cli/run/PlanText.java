@@ -51,8 +51,11 @@ final class PlanText {
                 clean(target.name()))
             : texts.text("plan.nowhere"));
     text.line(1, texts.text("plan.what", clean(plan.runbook()), clean(plan.title())));
-    plan.parameters()
-        .forEach((name, value) -> text.line(1, clean(name) + " = " + clean(String.valueOf(value))));
+    plan.parameters().forEach((name, value) -> text.line(1, clean(name) + " = " + shown(value)));
+  }
+
+  private static String shown(Object value) {
+    return "".equals(value) ? "\"\"" : clean(String.valueOf(value));
   }
 
   private void open(PlanAnswer plan) {

@@ -53,7 +53,7 @@ public final class CheckedRunbook {
     this.translations = translations;
     this.catalogue = catalogue;
     this.definition =
-        Suppliers.memoize(() -> translations.words().in(linked.parsed().definition()));
+        Suppliers.memoize(() -> translations.shown(linked.parsed().definition(), Optional.empty()));
     this.scope = SettingScope.ALL;
     this.settings = List.of();
     this.variants = _ -> List.of();
@@ -139,7 +139,7 @@ public final class CheckedRunbook {
    * @param language two letters, such as {@code ja}; what has no translation stays as it is
    */
   public RunbookDefinition definition(String language) {
-    return translations.into(language).of(definition());
+    return translations.shown(linked.parsed().definition(), Optional.of(language));
   }
 
   /**
@@ -208,7 +208,6 @@ public final class CheckedRunbook {
 
   Optional<RunbookDefinition> child(String id, Optional<String> language) {
     return Optional.ofNullable(linked.runbooks().get(id))
-        .map(child -> translations.words().in(child.definition()))
-        .map(child -> language.map(into -> translations.into(into).of(child)).orElse(child));
+        .map(child -> translations.shown(child.definition(), language));
   }
 }

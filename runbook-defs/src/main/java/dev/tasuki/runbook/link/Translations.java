@@ -5,6 +5,7 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.expression.TranslatedExpression;
 import dev.tasuki.runbook.parse.EachFile;
+import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.ParsedRunbook;
 import dev.tasuki.runbook.parse.ParsedTexts;
 import dev.tasuki.values.problem.NearestName;
@@ -31,6 +32,9 @@ public final class Translations {
   /** Id, then English phrase. */
   private final SortedMap<String, SortedMap<String, String>> words = new TreeMap<>();
 
+  /** Of the blocks, by id, as their own files have them. */
+  private final SortedMap<String, String> blockTitles = new TreeMap<>();
+
   /**
    * These texts.
    *
@@ -39,6 +43,11 @@ public final class Translations {
    */
   public static Translations of(List<ParsedTexts> files, Directory directory, Problems problems) {
     Translations all = new Translations();
+    directory.runnableIds().stream()
+        .flatMap(id -> directory.runnable(id).stream())
+        .filter(file -> file.kind() == FileKind.BLOCK)
+        .map(ParsedRunbook::definition)
+        .forEach(block -> all.blockTitles.put(block.id(), block.title()));
     for (Judged one : EachFile.map(files, file -> judged(file, directory))) {
       problems.addAll(one.problems());
       one.words()
@@ -177,6 +186,24 @@ public final class Translations {
       }
     }
     return codes;
+  }
+
+  /**
+   * A linked runbook as users read it: with its words, its texts, and the titles of its blocks.
+   *
+   * @param language absent for the texts of the files themselves
+   */
+  public RunbookDefinition shown(RunbookDefinition linked, Optional<String> language) {
+    RunbookDefinition worded = words().in(linked);
+    return new BlockTitles(id -> blockTitle(id, language))
+        .in(language.map(into -> into(into).of(worded)).orElse(worded));
+  }
+
+  private Optional<String> blockTitle(String id, Optional<String> language) {
+    return language
+        .map(into -> texts.getOrDefault(into, new TreeMap<>()).get(id))
+        .map(byKey -> byKey.get("title"))
+        .or(() -> Optional.ofNullable(blockTitles.get(id)));
   }
 
   /** The Japanese of what {@code translated(…)} shows; a phrase that has none stays English. */

@@ -78,6 +78,8 @@ public final class KnownText implements ShownTemplates {
     try {
       return bindings(code)
           .map(all -> Expressions.text(new Template("${" + code + "}"), all))
+          // An empty parameter would leave a hole in its sentence.
+          .map(text -> text.isEmpty() && PARAMETER.matcher(code).matches() ? UNKNOWN : text)
           .orElseGet(() -> unknown(code));
     } catch (RunbookException needsTheRun) {
       return unknown(code);

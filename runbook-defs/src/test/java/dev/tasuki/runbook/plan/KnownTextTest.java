@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.check.FilesChecker;
+import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.values.yaml.SourceText;
@@ -62,6 +63,29 @@ class KnownTextTest {
     assertThat(PlannedSteps.of(runbook().pin(), KnownText.withExpressions(start)))
         .extracting(PlannedStep::title)
         .containsExactly("n1 for <run.id>", "web, <params.why>, 1m30s");
+  }
+
+  @Test
+  void anEmptyParameterLeavesNoHoleInASentence() {
+    Bindings start = Bindings.of(Map.of("params", Map.of("name", "")));
+    assertThat(KnownText.inWords(start).of(new Template("Switch to ${params.name} now")))
+        .isEqualTo("Switch to … now");
+  }
+
+  @Test
+  void aStepWithoutATitleHasThatOfTheBlockThatItRunsInEitherLanguage() {
+    FilesChecker.Checked checked =
+        FilesChecker.check(
+            List.of(
+                List.of(
+                    new SourceText("outer.yaml", RUNBOOK.replaceFirst("title: \"[^\"]*\", ", "")),
+                    new SourceText("inner.yaml", BLOCK.replace("Inner", "Save $5")),
+                    new SourceText("inner.ja.yaml", "texts: ja\ntitle: 節約する\n"))),
+            StandardCatalogue.get());
+    CheckedRunbook runbook = checked.runbooks().firstEntry().getValue();
+    assertThat(List.of(runbook.pin(), runbook.pin("ja")))
+        .extracting(pin -> PlannedSteps.of(pin, KnownText.beforeAnyStart()).getFirst().title())
+        .containsExactly("Save $5", "節約する");
   }
 
   @Test

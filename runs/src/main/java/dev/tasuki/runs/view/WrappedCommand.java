@@ -7,7 +7,9 @@ import java.util.regex.Pattern;
 /** A command of {@code tasuki} on several lines, which a shell reads as it reads the one line. */
 final class WrappedCommand {
   private static final String WORD = "(?:\\\\.|'[^']*'|[^ ])++";
-  private static final Pattern WORDS = Pattern.compile(WORD);
+
+  /** A word, or {@code -p} with its parameter. */
+  private static final Pattern WORDS = Pattern.compile("(?:-p )?" + WORD);
 
   /** At the beginning of a line or of a column; what follows it after two blanks is a remark. */
   private static final Pattern COMMAND =

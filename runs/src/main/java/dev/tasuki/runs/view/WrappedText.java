@@ -22,8 +22,8 @@ public final class WrappedText {
   /** A word, or a Japanese character with the marks that may not begin or end a line. */
   private static final Pattern PIECE =
       Pattern.compile(
-          (" +|[「（『(]*(?:[\\p{IsKatakana}ー]+|[%1$s]|(?:(?!\\([%1$s])[^ %1$s「（『、。」）』？！])++)"
-                  + "[、。」）』？！ー,.:;)?]*|.")
+          (" +|[「（『(\\[]*(?:[\\p{IsKatakana}ー]+|[%1$s]|(?:(?![(\\[][%1$s])[^ %1$s「（『、。」）』？！])++)"
+                  + "[、。」）』？！ー,.:;)\\]?]*|.")
               .formatted(JAPANESE));
 
   private static final Pattern CHARACTER = Pattern.compile(COLOUR.pattern() + "|\\X");

@@ -20,6 +20,15 @@ class WrappedTextTest {
         .isEqualTo("ノードを交換しまし\nた。クラスターは正常\nです。");
     assertThat(WrappedText.of("ip-10-0-1-11.local1(切り戻し可能)", 20))
         .isEqualTo("ip-10-0-1-11.local1\n(切り戻し可能)");
+    assertThat(WrappedText.of("ip-10-0-1-11.local [サービスの停止あり]", 20))
+        .isEqualTo("ip-10-0-1-11.local\n[サービスの停止あり]");
+    assertThat(WrappedText.of("[aws.calls, 影響あり]", 20)).isEqualTo("[aws.calls, 影響あ\nり]");
+  }
+
+  @Test
+  void aParameterStaysOnTheLineOfItsOption() {
+    assertThat(WrappedText.of("  ./tasuki start drain -p node=n1 -p wait=5m", 30))
+        .isEqualTo("  ./tasuki start drain \\\n    -p node=n1 -p wait=5m");
   }
 
   @Test
@@ -45,7 +54,7 @@ class WrappedTextTest {
   void aShellReadsAWrappedCommandAsTheOneLineAtEveryWidth() throws IOException {
     String reason = "it's the node's disk, ディスクが満杯です; see $HOME\\logs and `OPS-1`";
     String node = "ip-10-0-1-17.ap-northeast-1.compute.internal";
-    String command = "  tasuki start " + node + " " + StartCommandLine.quoted(reason) + " --yes";
+    String command = "  tasuki start " + node + " -p " + StartCommandLine.quoted(reason) + " --yes";
     StringBuilder script = new StringBuilder("tasuki() {\nIFS='|'; cat <<END\n$*\nEND\n}\n");
     for (int columns = 20; columns < 80; columns++) {
       String wrapped = WrappedText.of(command, columns);
@@ -59,6 +68,6 @@ class WrappedTextTest {
     }
     assertThat(shell.inputReader(UTF_8).lines())
         .hasSize(60)
-        .containsOnly("start|" + node + "|" + reason + "|--yes");
+        .containsOnly("start|" + node + "|-p|" + reason + "|--yes");
   }
 }
