@@ -11,6 +11,7 @@ import dev.tasuki.sandbox.process.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,7 @@ final class ChatWebhookIT {
   void runsAndIncidentsAreAnnouncedThere(@TempDir Path folder) throws IOException {
     Path secret =
         Files.writeString(folder.resolve("webhook"), teams.url() + "/invoke?" + SIGNATURE + "\n");
+    Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
     try (Sandbox sandbox =
         Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")))) {
       String chat = "  chat: { kind: teams, webhook: \"file:%s\" }\n".formatted(secret);
