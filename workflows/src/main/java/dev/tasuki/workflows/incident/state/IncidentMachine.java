@@ -118,16 +118,21 @@ public final class IncidentMachine {
     if (!commanded && incident.commands(order.person())) {
       return new Answer(true, "You are now the incident commander.");
     }
-    if (order.command() instanceof IncidentCommand.SetSeverity) {
-      return new Answer(true, "The severity is now %s.".formatted(memory.severity));
-    }
-    boolean offered =
-        order.command() instanceof IncidentCommand.HandOver && memory.offer.isPresent();
-    return new Answer(
-        true,
-        offered
-            ? "Hand-over requested. You remain the commander until it is accepted."
-            : "It is recorded.");
+    return new Answer(true, outcome(order.command()));
+  }
+
+  private String outcome(IncidentCommand command) {
+    return switch (command) {
+      case IncidentCommand.SetSeverity _ -> "The severity is now %s.".formatted(memory.severity);
+      case IncidentCommand.HandOver _ when memory.offer.isPresent() ->
+          "Hand-over requested. You remain the commander until it is accepted.";
+      case IncidentCommand.News news ->
+          news.outside() ? "The customer update is recorded." : "The status update is recorded.";
+      case IncidentCommand.SetPhase _ -> "The new phase is recorded.";
+      case IncidentCommand.Close _ -> "The incident is now closed.";
+      case IncidentCommand.Sign _ -> "The report is now signed.";
+      default -> "It is recorded.";
+    };
   }
 
   private static String click(IncidentRecord order) {

@@ -35,6 +35,7 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
@@ -135,7 +136,8 @@ final class ClosingAndReportTest {
     assertThatThrownBy(() -> night.say(TARO, new Settle("D1", "")))
         .hasMessageContaining("evidence is required");
     night.say(TARO, new Settle("d1", "uncordoned by hand, OPS-7"));
-    night.say(TARO, new Close(""));
+    assertThat(Sentences.in(night.say(TARO, new Close("")).message(), Locale.JAPANESE))
+        .isEqualTo("インシデントをクローズしました。");
     assertThat(night.view().phase()).isEqualTo(IncidentPhase.CLOSED);
   }
 
