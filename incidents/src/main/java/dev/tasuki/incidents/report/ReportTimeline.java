@@ -71,11 +71,10 @@ record ReportTimeline(IncidentReport report, Wording words) {
 
   /** A run that changed something, at its first change. */
   private Optional<Line> line(IncidentRun run) {
+    // "Refused" or "denied" would suggest that it had done nothing.
+    String state = run.endedBadly() ? words.text("timeline.unsuccessful") : words.state(run);
     return Bookkeeping.realChanges(run)
         .findFirst()
-        .map(
-            first ->
-                new Line(
-                    first.at(), 2, words.text("timeline.run", words.title(run), words.state(run))));
+        .map(first -> new Line(first.at(), 2, words.text("timeline.run", words.title(run), state)));
   }
 }

@@ -106,6 +106,16 @@ class IncidentReportTest {
   }
 
   @Test
+  void aRunThatChangedSomethingIsNotCalledRefusedInTheTimeline() {
+    SimulatedNight night = new SimulatedNight();
+    night.runs.add(
+        SimulatedNight.run(
+            "a:prod-a:1", "execute", "refused", 6, UndoState.NONE, "approve", "ben"));
+    assertThat(lines(text(night, Locale.ENGLISH), "5. Timeline of the response"))
+        .anyMatch(line -> line.endsWith("on prod-a: ended without success"));
+  }
+
+  @Test
   void theFirstPageIsOneTableThatNamesAuthorAndSignerAndNoRunId() {
     SimulatedNight night = SimulatedNight.whole().at(601, Kind.FIELD, "ben", "cause", "");
     night.fields.put("scope", "a | b <br>");
