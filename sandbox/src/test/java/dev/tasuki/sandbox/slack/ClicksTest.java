@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepState;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.time.Instant;
@@ -102,6 +104,28 @@ class ClicksTest {
   }
 
   @Test
+  void aDenialRepeatsWhatIsAskedAndWhetherItIsADrill() throws Exception {
+    Gestures alice = fixture.slack.as(SlackFixture.ALICE);
+    alice.click(fixture.question(), ApprovalReference.DENY);
+    assertThat(alice.awaitWindow("about to deny").json().toString())
+        .contains("Replace n1?")
+        .doesNotContain("This is a drill");
+    fixture.slack.cancel(SlackFixture.ALICE);
+
+    fixture.service.view = ofDrill(Views.asking(Instant.now(), "Replace n2?", 1));
+    alice.command("show 7f3ak29q5d");
+    alice.awaitWindow("Replace n2?");
+    alice.clickInWindow(ApprovalReference.DENY, "");
+    assertThat(alice.awaitWindow("about to deny").json().toString())
+        .contains("Replace n2?", "This is a drill");
+  }
+
+  private static RunView ofDrill(RunView view) {
+    ObjectNode json = Json.mapper().valueToTree(view);
+    return Json.read(json.put("drill", true).toString(), RunView.class);
+  }
+
+  @Test
   void aDenialWithoutReasonStaysOpen() throws Exception {
     var ts = fixture.question().ts();
     fixture.slack.submitDeny(SlackFixture.ALICE, ts, ApprovalReference.DENY, "  ");
@@ -117,12 +141,23 @@ class ClicksTest {
   }
 
   @Test
+  void aRunThatEndedWithWhatIsWrongSaysItOnce() throws Exception {
+    fixture.service.view =
+        Views.replacing(
+            Views.view(Instant.now(), "n1 is full.", RunState.FAILED, StepState.FAILED, List.of()),
+            "asks for approval",
+            "n1 is full. Nothing was changed.");
+    Gestures alice = fixture.slack.as(SlackFixture.ALICE);
+    alice.command("status 7f3ak29q5d");
+    assertThat(alice.awaitTold("Replace a node").blocks().toString())
+        .containsOnlyOnce("n1 is full.");
+  }
+
+  @Test
   void theWindowsAndRepliesAboutARunOfADrillAreMarked() throws Exception {
     Gestures alice = fixture.slack.as(SlackFixture.ALICE);
     RunView real = Views.asking(Instant.now(), "Replace n1?", 1);
-    ObjectNode json = Json.mapper().valueToTree(real);
-    for (RunView view :
-        List.of(real, Json.read(json.put("drill", true).toString(), RunView.class))) {
+    for (RunView view : List.of(real, ofDrill(real))) {
       fixture.service.view = view;
       for (String word : List.of("show", "stop")) {
         alice.command(word + " 7f3ak29q5d");

@@ -357,7 +357,8 @@ class DialogsIT {
   @Test
   void aCommandStartsADryRunAndTellsItsIdToWhoTypedIt() throws Exception {
     fixture.slack.command(SlackFixture.ALICE, "start node-replace node=n1 target=prod-a");
-    assertThat(fixture.told(SlackFixture.ALICE, 1)).contains("Started", Views.RUN);
+    assertThat(fixture.told(SlackFixture.ALICE, 1))
+        .contains("Replace a node", "Started", Views.RUN);
     assertThat(fixture.service.starts)
         .singleElement()
         .satisfies(start -> assertThat(start.parameters()).containsEntry("node", "n1"));

@@ -47,7 +47,8 @@ public final class DrillMark {
         : line;
   }
 
-  private static String line(Locale language) {
+  /** The mark as a line of markup. */
+  public static String line(Locale language) {
     return Messages.of(DrillMark.class, language).text("training.line");
   }
 

@@ -96,7 +96,8 @@ public final class RunMessage {
 
   private List<String> summary(RunView view, int mostChanges) {
     List<String> lines = new ArrayList<>();
-    if (!view.wrong().isEmpty()) {
+    boolean inResult = view.state().ended() && view.result().english().startsWith(view.wrong());
+    if (!view.wrong().isEmpty() && !inResult) {
       lines.add(
           messages.text(
               view.state() == RunState.DONE && view.mode() == Mode.EXECUTE

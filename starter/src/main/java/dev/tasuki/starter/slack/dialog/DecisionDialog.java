@@ -1,5 +1,6 @@
 package dev.tasuki.starter.slack.dialog;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -11,6 +12,7 @@ import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
+import dev.tasuki.slack.run.DrillMark;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,6 +22,23 @@ record DecisionDialog(RunService service) {
   static final String BREAK_GLASS = "tasuki.break-glass";
 
   private static final String FIELD = "text";
+
+  /** What a window repeats of the approval request that it answers. */
+  record Asked(String ask, boolean drill) {
+    /** From the message or window of the button, so that the window opens without a worker too. */
+    static Asked above(SlackRequest click) {
+      String ask = "";
+      boolean drill = false;
+      for (JsonNode block : click.blocksAbove()) {
+        String id = block.path("block_id").asText();
+        if (id.startsWith(ApprovalRequestMessage.TITLE)) {
+          ask = block.at("/text/text").asText();
+        }
+        drill |= id.equals(DrillMark.BLOCK);
+      }
+      return new Asked(ask, drill);
+    }
+  }
 
   SlackReply approve(PersonRequest visit) {
     return approve(visit, "");
@@ -49,11 +68,11 @@ record DecisionDialog(RunService service) {
   }
 
   SlackReply askReason(PersonRequest visit) {
-    return reasonForm(visit, question(visit), "", "");
+    return reasonForm(visit, question(visit), Asked.above(visit.request()), "");
   }
 
   static SlackReply reasonForm(
-      PersonRequest visit, ApprovalReference question, String asked, String reason) {
+      PersonRequest visit, ApprovalReference question, Asked asked, String reason) {
     return visit.form(
         "deny",
         ApprovalReference.DENY,
@@ -130,20 +149,21 @@ record DecisionDialog(RunService service) {
         name,
         visit.request().name(),
         question(visit).text(),
-        blocks(visit, name, question(visit), "", element));
+        blocks(visit, name, question(visit), Asked.above(visit.request()), element));
   }
 
   private static List<Block> blocks(
       PersonRequest visit,
       String name,
       ApprovalReference question,
-      String asked,
+      Asked asked,
       InputElement element) {
     return List.of(
         Block.Section.of(
-            visit.text(name + ".about", SlackText.code(question.workflowId(), 300))
+            (asked.drill() ? DrillMark.line(visit.language()) + "\n" : "")
+                + visit.text(name + ".about", SlackText.code(question.workflowId(), 300))
                 + "\n"
-                + SlackText.line(asked, 600)),
+                + SlackText.line(asked.ask(), 600)),
         Block.Input.of(FIELD, visit.text(name + ".label"), element));
   }
 

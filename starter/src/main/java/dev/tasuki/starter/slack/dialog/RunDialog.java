@@ -54,7 +54,7 @@ record RunDialog(
     return DecisionDialog.reasonForm(
         visit,
         reference(view, question),
-        question.ask(),
+        new DecisionDialog.Asked(question.ask(), view.drill()),
         typed.reason(typed.words().indexOf(question.gate()) == 1 ? 2 : 1));
   }
 

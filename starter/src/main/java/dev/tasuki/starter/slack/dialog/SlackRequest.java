@@ -91,6 +91,17 @@ public record SlackRequest(JsonNode json) {
     return carried(2);
   }
 
+  /** The blocks above the button that was pressed. Slack sends none of an ephemeral message. */
+  List<JsonNode> blocksAbove() {
+    List<JsonNode> all =
+        json.at(window().isEmpty() ? "/message/blocks" : "/view/blocks").valueStream().toList();
+    List<JsonNode> above =
+        all.stream()
+            .takeWhile(block -> !block.findValuesAsText("value").contains(value()))
+            .toList();
+    return above.size() < all.size() ? above : List.of();
+  }
+
   /** The values of a field; none where it is empty. */
   List<String> values(String field) {
     JsonNode state =

@@ -161,8 +161,9 @@ record StartDialog(
   }
 
   private SlackReply start(PersonRequest visit, Shown shown) {
+    String title = form.runbook(visit, shown.request().runbook()).title();
     StartAnswer answer = service.start(visit.person(), shown.request(), shown.cause());
-    List<String> lines = new ArrayList<>();
+    List<String> lines = new ArrayList<>(List.of("*" + SlackText.line(title, 300) + "*"));
     lines.add(
         visit.text(
             answer.joined() ? "start.joined" : "start.started", SlackText.code(answer.id(), 300)));
