@@ -9,7 +9,6 @@ import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.Links;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.RunPage;
-import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
@@ -51,6 +50,8 @@ final class RecordingRunService implements RunService {
   final List<String> requestIds = new CopyOnWriteArrayList<>();
   final List<Record> orders = new CopyOnWriteArrayList<>();
   volatile RunView view = Views.running(Instant.EPOCH, "node n1 is ill");
+  volatile List<OpenRun> open = List.of();
+  final List<String> shown = new CopyOnWriteArrayList<>();
   volatile Runnable beforePage = () -> {};
   final List<DecisionRequest> counted = new ArrayList<>();
 
@@ -100,13 +101,14 @@ final class RecordingRunService implements RunService {
   @Override
   public RunPage page(Person person, String run) {
     beforePage.run();
+    shown.add(run);
     return new RunPage(
         run.equals(QUEUED) ? view.withLocks(List.of(LOCK)) : view, new Links("t", "a"), List.of());
   }
 
   @Override
-  public List<RunSummary> open(Person person) {
-    return List.of();
+  public List<OpenRun> open(Person person) {
+    return open;
   }
 
   @Override
@@ -125,7 +127,7 @@ final class RecordingRunService implements RunService {
   }
 
   @Override
-  public RunLocks.Page locks(Person person) {
+  public RunLocks.Page locks(Person person, int page, int size) {
     return new RunLocks.Page(List.of(), 0);
   }
 

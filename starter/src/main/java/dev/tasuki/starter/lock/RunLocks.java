@@ -32,6 +32,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +44,7 @@ public final class RunLocks {
   private static final int LISTED = 100;
   static final int COUNTED = 2_000;
   private static final int NOW = 300;
+  private static final int AT_ONCE = 10;
   static final String OPEN =
       "WorkflowType = '" + LockWorkflow.TYPE + "' AND ExecutionStatus = 'Running'";
 
@@ -79,7 +81,12 @@ public final class RunLocks {
    * @throws RunbookException {@code USAGE_WRONG}, {@code NO_WORKER}, {@code TEMPORAL_UNREACHABLE}
    */
   public Page list(int page) {
-    long before = (RunFilter.page(page) - 1L) * LISTED;
+    return list(page, LISTED);
+  }
+
+  /** The same with pages of another size. Workers are asked only about the locks of the page. */
+  public Page list(int page, int size) {
+    long before = (RunFilter.page(page) - 1L) * size;
     List<String> keys =
         temporal.list(OPEN, Integer.MAX_VALUE).stream()
             .map(lock -> LockWorkflow.keyOf(lock.getExecution().getWorkflowId()))
@@ -89,12 +96,16 @@ public final class RunLocks {
     List<LockSummary> locks =
         keys.stream()
             .skip(before)
-            .limit(LISTED)
-            .map(temporal::lock)
-            .filter(state -> !state.equals(LockState.free(state.key())))
-            .map(this::summary)
+            .limit(size)
+            .gather(Gatherers.mapConcurrent(AT_ONCE, this::unlessFree))
+            .flatMap(Optional::stream)
             .toList();
-    return new Page(locks, (int) Math.max(0, keys.size() - before - LISTED));
+    return new Page(locks, (int) Math.max(0, keys.size() - before - size));
+  }
+
+  private Optional<LockSummary> unlessFree(String key) {
+    LockState state = temporal.lock(key);
+    return state.equals(LockState.free(key)) ? Optional.empty() : Optional.of(summary(state));
   }
 
   /** How all of them stand, as far as visibility knows it; no worker is asked. */

@@ -1,5 +1,6 @@
 package dev.tasuki.starter.run;
 
+import com.google.common.collect.Lists;
 import dev.tasuki.incidents.model.RestrictedIds;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -22,10 +23,14 @@ import dev.tasuki.workflows.incident.IncidentRegister;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import jakarta.inject.Singleton;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,6 +39,11 @@ import java.util.stream.Stream;
 @Singleton
 public final class RunViewers {
   private static final String HIDDEN = "-";
+
+  /** Up to so many runs are described one by one; more are looked up in visibility together. */
+  private static final int FEW = 10;
+
+  private static final int TOGETHER = 1_000;
 
   /** Runbook, target and hash, and the steps that lead to a child run. */
   private static final Pattern RUN_ID =
@@ -145,18 +155,39 @@ public final class RunViewers {
   }
 
   private String text(Person person, String text) {
+    return text(run -> mayView(person, run), text);
+  }
+
+  private static String text(Predicate<String> visible, String text) {
     return RUN_ID
         .matcher(text)
-        .replaceAll(
-            id -> mayView(person, id.group()) ? Matcher.quoteReplacement(id.group()) : HIDDEN);
+        .replaceAll(id -> visible.test(id.group()) ? Matcher.quoteReplacement(id.group()) : HIDDEN);
+  }
+
+  /** Whether the person may view a run, without a call for each open one that the text names. */
+  private Predicate<String> viewing(Person person, String text) {
+    // The pattern lets no quotation mark into the query.
+    List<String> named = RUN_ID.matcher(text).results().map(MatchResult::group).distinct().toList();
+    Map<String, Boolean> known = new HashMap<>();
+    if (named.size() > FEW) {
+      for (List<String> some : Lists.partition(named, TOGETHER)) {
+        String query =
+            "ExecutionStatus = 'Running' AND WorkflowId IN ('" + String.join("', '", some) + "')";
+        temporal.list(query, TOGETHER).stream()
+            .map(ListedRun::new)
+            .forEach(run -> known.put(run.id(), run.visibleTo(person, allowances)));
+      }
+    }
+    return run -> known.computeIfAbsent(run, _ -> mayView(person, run));
   }
 
   /** Other runs keep their places at a lock, without their names. */
   public List<LockSummary> locks(Person person, List<LockSummary> all) {
+    Predicate<String> visible = viewing(person, Json.write(all));
     UnaryOperator<Standing> shown =
         one ->
-            mayView(person, one.run())
-                ? Json.read(text(person, Json.write(one)), Standing.class)
+            visible.test(one.run())
+                ? Json.read(text(visible, Json.write(one)), Standing.class)
                 : new Standing(HIDDEN, HIDDEN, one.since(), "", Text.EMPTY);
     return all.stream()
         .map(

@@ -235,6 +235,11 @@ public final class Runs {
     return index.list(filter, visibleTo(person));
   }
 
+  /** All open runs that the person may view, the newest first. */
+  public List<ListedRun> open(Person person) {
+    return index.allOpen(visibleTo(person));
+  }
+
   private Predicate<ListedRun> visibleTo(Person person) {
     return run -> run.visibleTo(person, allowances);
   }

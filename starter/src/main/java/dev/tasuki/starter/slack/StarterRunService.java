@@ -23,10 +23,8 @@ import dev.tasuki.starter.oncall.OnCallShifts;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
-import dev.tasuki.starter.run.listing.RunFilter;
-import dev.tasuki.starter.run.listing.RunIndex;
+import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.slack.dialog.RunService;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -80,29 +78,21 @@ record StarterRunService(
     return runs.page(person, runs.find(person, run));
   }
 
-  /** Temporal lists open runs before closed ones. */
   @Override
-  public List<RunSummary> open(Person person) {
-    List<RunSummary> open = new ArrayList<>();
-    for (int number = 1; ; number++) {
-      RunIndex.Page page =
-          runs.list(
-              person,
-              new RunFilter(
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.empty(),
-                  number));
-      page.runs().stream()
-          .filter(run -> run.ended().isEmpty() && !ENDED.contains(run.state()))
-          .forEach(open::add);
-      if (!page.more() || page.runs().stream().anyMatch(run -> run.ended().isPresent())) {
-        break;
-      }
-    }
-    return open;
+  public List<OpenRun> open(Person person) {
+    return runs.open(person).stream()
+        .map(StarterRunService::openRun)
+        .filter(run -> !ENDED.contains(run.summary().state()))
+        .toList();
+  }
+
+  private static OpenRun openRun(ListedRun run) {
+    RunSummary summary = run.summary();
+    // In any other state the memo may be outdated.
+    boolean waits = summary.waitsFor().equals(Optional.of(RunSummary.WaitsFor.PEOPLE));
+    return new OpenRun(
+        summary,
+        waits ? run.waits().stream().flatMap(wait -> wait.who().stream()).toList() : List.of());
   }
 
   @Override
@@ -121,8 +111,8 @@ record StarterRunService(
   }
 
   @Override
-  public RunLocks.Page locks(Person person) {
-    RunLocks.Page page = runLocks.list(1);
+  public RunLocks.Page locks(Person person, int number, int size) {
+    RunLocks.Page page = runLocks.list(number, size);
     return new RunLocks.Page(viewers.locks(person, page.locks()), page.more());
   }
 

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -102,6 +103,23 @@ public final class RunIndex {
                     _ -> true,
                     SEARCHED));
     return new Found(found.stream().filter(filter::takes).toList(), found.size() == SEARCHED);
+  }
+
+  /** All open runs, the newest first. Temporal sends a thousand in one answer. */
+  public List<ListedRun> allOpen(Predicate<ListedRun> visible) {
+    return namespace
+        .ask(
+            found ->
+                temporal.list(
+                    RunQuery.of(found).open().text(),
+                    Integer.MAX_VALUE,
+                    visible,
+                    Integer.MAX_VALUE))
+        .stream()
+        .map(run -> Map.entry(run.started(), run))
+        .sorted(Map.Entry.comparingByKey(Comparator.reverseOrder()))
+        .map(Map.Entry::getValue)
+        .toList();
   }
 
   /** Which run waits for which lock, as far as workers say it in time. */

@@ -71,6 +71,7 @@ public final class Dialogs {
 
     buttons.put(SlackApp.ABOUT, search::aboutMessage);
     buttons.put(RunButtons.DETAILS, run::details);
+    buttons.put(ListPage.NEXT, home::next);
     buttons.put(RunButtons.EXECUTE, start::execute);
     buttons.put(StartOffer.ACTION, form::offered);
     buttons.put(StartForm.TARGET, form::targetChosen);

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.LockSummary;
@@ -14,9 +15,12 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.Stopped;
 import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.starter.slack.dialog.ListPage.Kind;
+import dev.tasuki.starter.slack.dialog.RunService.OpenRun;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,50 +28,74 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Lists: what waits for the reader, the runs of the reader's team, all open runs, locks. */
 record HomeDialog(RunService service, TargetLookup targets) {
-  private static final int MOST_ROWS = 15;
-
-  /** Each costs a query to a worker. */
-  private static final int MOST_ASKED = 100;
-
+  private static final int MOST_NEEDS = 3;
   private static final int AT_ONCE = 10;
 
+  /** Whether a run waits for the reader, as far as that is known without asking a worker. */
+  private enum Prospect {
+    LIKELY,
+    UNKNOWN,
+    NO
+  }
+
+  private record Candidate(String run, boolean ours, Prospect prospect) {}
+
   SlackReply home(PersonRequest visit) {
-    List<RunSummary> open = service.open(visit.person());
+    List<OpenRun> open = service.open(visit.person());
     List<Block> blocks = new ArrayList<>(List.of(SearchDialog.field(visit, "")));
-    blocks.addAll(waiting(visit, open));
-    blocks.addAll(
-        listed(visit, "home.team", open.stream().filter(ofTeam(visit.person())).toList()));
+    blocks.addAll(list(visit, ListPage.first(Kind.WAITING), () -> open));
+    blocks.addAll(list(visit, ListPage.first(Kind.TEAM), () -> open));
     blocks.add(Block.Context.of(visit.text("home.help")));
     return visit.form("home", SearchDialog.FORM, "", blocks);
   }
 
   SlackReply mine(PersonRequest visit) {
-    List<RunSummary> open = service.open(visit.person());
-    List<Block> blocks = waiting(visit, open);
-    blocks.addAll(
-        listed(
-            visit,
-            "home.started",
-            open.stream().filter(run -> run.requester().equals(visit.person().name())).toList()));
+    List<OpenRun> open = service.open(visit.person());
+    List<Block> blocks = new ArrayList<>(list(visit, ListPage.first(Kind.WAITING), () -> open));
+    blocks.addAll(list(visit, ListPage.first(Kind.STARTED), () -> open));
     return visit.window("home", blocks);
   }
 
   SlackReply open(PersonRequest visit) {
-    List<RunSummary> open = service.open(visit.person());
+    List<OpenRun> open = service.open(visit.person());
     return new SlackReply.Said(
         visit.text("status.open", Integer.toString(open.size())),
-        listed(visit, "status.open", open));
+        list(visit, ListPage.first(Kind.OPEN), () -> open));
   }
 
   SlackReply locks(PersonRequest visit) {
+    return locks(visit, ListPage.first(Kind.LOCKS));
+  }
+
+  /** A later page of any list, in a window of its own. */
+  SlackReply next(PersonRequest visit) {
+    return visit.window(
+        "home", list(visit, visit.carried(ListPage.class), () -> service.open(visit.person())));
+  }
+
+  private List<Block> list(PersonRequest visit, ListPage page, Supplier<List<OpenRun>> open) {
+    String reader = visit.person().name();
+    return switch (page.list()) {
+      case WAITING -> waiting(visit, page, open.get());
+      case TEAM -> listed(visit, page, "home.team", open.get(), ofTeam(visit.person()));
+      case STARTED ->
+          listed(visit, page, "home.started", open.get(), run -> run.requester().equals(reader));
+      case OPEN -> listed(visit, page, "status.open", open.get(), _ -> true);
+      case LOCKS -> locks(visit, page).blocks();
+    };
+  }
+
+  private SlackReply.Said locks(PersonRequest visit, ListPage page) {
     List<Block> rows = new ArrayList<>();
-    RunLocks.Page page = service.locks(visit.person());
-    for (LockSummary lock : page.locks()) {
+    RunLocks.Page found = service.locks(visit.person(), page.number(), ListPage.ROWS);
+    for (LockSummary lock : found.locks()) {
       String key = SlackText.code(lock.key(), 200);
       String queue = Integer.toString(lock.queue().size());
       rows.add(
@@ -85,9 +113,9 @@ record HomeDialog(RunService service, TargetLookup targets) {
                               queue)))
               .orElseGet(() -> Block.Section.of(visit.text("locks.settles", key, queue))));
     }
-    int all = rows.size() + page.more();
-    return new SlackReply.Said(
-        visit.text("locks", Integer.toString(all)), part(visit, "locks", rows, all));
+    String heading =
+        visit.text("locks", Integer.toString(page.before() + rows.size() + found.more()));
+    return new SlackReply.Said(heading, part(visit, page, heading, rows, found.more()));
   }
 
   private Predicate<RunSummary> ofTeam(Person person) {
@@ -106,45 +134,67 @@ record HomeDialog(RunService service, TargetLookup targets) {
                 .isPresent();
   }
 
-  private List<Block> waiting(PersonRequest visit, List<RunSummary> open) {
+  /** Only the runs of one page are asked what they need. */
+  private List<Block> waiting(PersonRequest visit, ListPage page, List<OpenRun> open) {
     Predicate<RunSummary> ours = ofTeam(visit.person());
-    // One branch of a run may ask while another works.
-    List<RunSummary> likely =
+    List<Candidate> candidates =
         open.stream()
-            .sorted(
-                Comparator.comparing(
-                        (RunSummary run) ->
-                            !run.waitsFor().equals(Optional.of(RunSummary.WaitsFor.PEOPLE)))
-                    .thenComparing(run -> !ours.test(run)))
-            .limit(MOST_ASKED)
+            .map(run -> candidate(visit.person(), run, ours.test(run.summary())))
+            .filter(run -> run.prospect() != Prospect.NO)
+            .sorted(Comparator.comparing(Candidate::prospect).thenComparing(run -> !run.ours()))
             .toList();
+    List<Candidate> asked = page.of(candidates);
     List<List<Block>> answered =
-        likely.stream()
-            .gather(
-                java.util.stream.Gatherers.mapConcurrent(
-                    AT_ONCE, run -> needs(visit, run, ours.test(run))))
+        asked.stream()
+            .gather(Gatherers.mapConcurrent(AT_ONCE, run -> needs(visit, run.run(), run.ours())))
             .takeWhile(Optional::isPresent)
             .flatMap(Optional::stream)
             .toList();
+    List<Block> rows = answered.stream().flatMap(List::stream).toList();
+    long all = rows.size() + likely(candidates) - likely(asked.subList(0, answered.size()));
+    List<Candidate> later = page.after(candidates);
     List<Block> blocks =
-        part(visit, "home.waiting", answered.stream().flatMap(List::stream).toList());
-    if (answered.size() < open.size()) {
-      blocks.add(
-          Block.Context.of(
-              visit.text("home.unasked", Integer.toString(open.size() - answered.size()))));
+        part(visit, page, visit.text("home.waiting", Long.toString(all)), rows, likely(later));
+    if (answered.size() < asked.size()) {
+      String unasked = Integer.toString(asked.size() - answered.size());
+      blocks.add(Block.Context.of(visit.text("home.unasked", unasked)));
+    }
+    if (likely(later) == 0 && !later.isEmpty()) {
+      blocks.add(page.next(visit, visit.text("home.later", Integer.toString(later.size()))));
     }
     return blocks;
   }
 
+  private static long likely(List<Candidate> runs) {
+    return runs.stream().filter(run -> run.prospect() == Prospect.LIKELY).count();
+  }
+
+  private static Candidate candidate(Person reader, OpenRun run, boolean ours) {
+    RunSummary summary = run.summary();
+    boolean held = summary.state().equals(RunState.HELD.word());
+    boolean asked = Quorum.inAny(reader, run.asked());
+    Prospect prospect;
+    // Nobody approves a run of their own, but they may fill in its forms.
+    if ((held && ours) || (asked && !summary.requester().equals(reader.name()))) {
+      prospect = Prospect.LIKELY;
+    } else if (asked || run.asked().isEmpty() || run.asked().contains(IncidentView.COMMANDER)) {
+      // One branch of a run may ask while another works.
+      prospect = Prospect.UNKNOWN;
+    } else {
+      prospect = Prospect.NO;
+    }
+    return new Candidate(summary.id(), ours, prospect);
+  }
+
   /** Absent where no worker answers, so that the other runs need not be asked. */
-  private Optional<List<Block>> needs(PersonRequest visit, RunSummary run, boolean ours) {
+  private Optional<List<Block>> needs(PersonRequest visit, String run, boolean ours) {
     RunPage page;
     try {
-      page = service.page(visit.person(), run.id());
+      page = service.page(visit.person(), run);
     } catch (RunbookException e) {
       return e.error() == RunbookError.NO_WORKER
           ? Optional.empty()
-          : Optional.of(List.of(row(visit, run.id(), Declined.markup(e, visit.texts()))));
+          : Optional.of(List.of(row(visit, run, Declined.markup(e, visit.texts()))));
     }
     RunView view = page.view();
     List<String> needs = new ArrayList<>();
@@ -168,10 +218,18 @@ record HomeDialog(RunService service, TargetLookup targets) {
                     visit.text(
                         "home.held", SlackText.line(held.whyText().in(visit.language()), 200))));
     String title = "*" + SlackText.line(view.title() + " · " + view.target().name(), 200) + "*\n";
-    return Optional.of(needs.stream().map(need -> row(visit, view.id(), title + need)).toList());
+    String lines = String.join("\n", Lines.first(needs, MOST_NEEDS, visit.texts()));
+    return Optional.of(needs.isEmpty() ? List.of() : List.of(row(visit, view.id(), title + lines)));
   }
 
-  private List<Block> listed(PersonRequest visit, String heading, List<RunSummary> runs) {
+  private List<Block> listed(
+      PersonRequest visit,
+      ListPage page,
+      String heading,
+      List<OpenRun> open,
+      Predicate<RunSummary> wanted) {
+    List<RunSummary> all = open.stream().map(OpenRun::summary).filter(wanted).toList();
+    List<RunSummary> runs = page.of(all);
     Set<String> ids = runs.stream().map(RunSummary::runbook).collect(Collectors.toSet());
     Map<String, String> titles =
         service.runbooks().stream()
@@ -180,7 +238,8 @@ record HomeDialog(RunService service, TargetLookup targets) {
             .collect(Collectors.toMap(RunbookDefinition::id, RunbookDefinition::title));
     return part(
         visit,
-        heading,
+        page,
+        visit.text(heading, Integer.toString(all.size())),
         runs.stream()
             .map(
                 run ->
@@ -197,7 +256,8 @@ record HomeDialog(RunService service, TargetLookup targets) {
                                 state(visit, run.state()),
                                 SlackText.line(run.requester(), 100),
                                 SlackText.date(run.started()))))
-            .toList());
+            .toList(),
+        page.after(all).size());
   }
 
   /** What Temporal itself ended keeps Temporal's word. */
@@ -211,17 +271,13 @@ record HomeDialog(RunService service, TargetLookup targets) {
     return Block.Row.of(markup, Block.Button.of(visit.text("open"), RunButtons.DETAILS, run));
   }
 
-  private static List<Block> part(PersonRequest visit, String heading, List<Block> rows) {
-    return part(visit, heading, rows, rows.size());
-  }
-
-  private static List<Block> part(PersonRequest visit, String heading, List<Block> rows, int all) {
+  private static List<Block> part(
+      PersonRequest visit, ListPage page, String heading, List<Block> rows, long more) {
     List<Block> blocks = new ArrayList<>();
-    blocks.add(Block.Header.of(visit.text(heading, Integer.toString(all))));
-    rows.stream().limit(MOST_ROWS).forEach(blocks::add);
-    int more = all - Math.min(rows.size(), MOST_ROWS);
+    blocks.add(Block.Header.of(heading));
+    blocks.addAll(rows);
     if (more > 0) {
-      blocks.add(Block.Context.of(visit.text("more", Integer.toString(more))));
+      blocks.add(page.next(visit, visit.text("more", Long.toString(more))));
     }
     return blocks;
   }

@@ -35,8 +35,19 @@ public interface RunService {
   /** One run, by its id or a unique prefix of its hash. */
   RunPage page(Person person, String run);
 
+  /**
+   * An open run, as it is known without a worker.
+   *
+   * @param asked the groups whose approval or answer it waits for; empty where it does not say
+   */
+  record OpenRun(RunSummary summary, List<String> asked) {
+    public OpenRun {
+      asked = List.copyOf(asked);
+    }
+  }
+
   /** Open runs, newest first. */
-  List<RunSummary> open(Person person);
+  List<OpenRun> open(Person person);
 
   Answer command(Person person, String run, CommandRequest request);
 
@@ -44,7 +55,8 @@ public interface RunService {
 
   Answer turn(Person person, SwitchRequest request);
 
-  RunLocks.Page locks(Person person);
+  /** A page of locks, from 1 on. */
+  RunLocks.Page locks(Person person, int page, int size);
 
   List<OnCallView> onCall(Person person);
 
