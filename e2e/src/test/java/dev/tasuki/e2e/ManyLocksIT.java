@@ -1,0 +1,93 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.protocol.api.LockSummary;
+import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.slack.Gestures;
+import dev.tasuki.values.json.Json;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** So many locks that their runs are looked up together, and that Slack needs a second page. */
+@Timeout(600)
+@OnlyInKillMatrix
+final class ManyLocksIT {
+  private static final int LOCKS = 16;
+  private static final String RUNBOOK =
+      """
+      runbook: %s
+      title: Have a person do it
+      category: communication
+      owner: "@sre-oncall"
+      target: cluster
+      lock: item/${params.item}
+      parameters: { item: { type: name } }
+      steps: [{ id: do, action: people.task, with: { text: Do it., who: ["@sre-oncall"] } }]
+      """;
+  private static final String VIEWS =
+      """
+        may:
+          - { verbs: [view], who: ["@sre-oncall"] }
+          - { verbs: [view], who: [jiro], runbooks: [shown] }
+      """;
+
+  @Test
+  void aReaderSeesOnlyTheRunsThatTheyMayViewAndSlackLeadsToTheLastLock(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
+    try (Sandbox sandbox =
+        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("box")))) {
+      Path runbooks = OwnRunbook.runbooksIn(folder, sandbox);
+      for (String id : List.of("shown", "hidden")) {
+        Files.writeString(runbooks.resolve(id + ".yaml"), RUNBOOK.formatted(id));
+      }
+      sandbox.configure(yaml -> yaml.replace("  may:\n", VIEWS));
+      sandbox.slack().fake().waitLonger();
+      sandbox.startApplications();
+      List<String> runs = IntStream.range(0, LOCKS).mapToObj(i -> start(sandbox, i)).toList();
+      var _ =
+          Await.until(
+              Duration.ofMinutes(3),
+              () -> runs.stream().allMatch(locks(sandbox, DemoPerson.HANAKO)::contains));
+
+      assertThat(holders(sandbox, DemoPerson.HANAKO)).isEqualTo(runs);
+      assertThat(holders(sandbox, DemoPerson.JIRO))
+          .isEqualTo(runs.stream().filter(run -> run.startsWith("shown:")).toList());
+
+      Gestures hanako = sandbox.slack().fake().as(sandbox.person(DemoPerson.HANAKO).slackUser());
+      hanako.command("locks");
+      hanako.click(hanako.awaitTold("Locks: " + LOCKS), "next-page");
+      assertThat(hanako.awaitWindow("Locks: " + LOCKS).json().toString())
+          .contains(runs.getLast())
+          .doesNotContain(runs.getFirst());
+    }
+  }
+
+  private static String start(Sandbox sandbox, int number) {
+    Map<String, Object> item = Map.of("item", "item-%02d".formatted(number));
+    return ManualStart.execute(sandbox, number % 2 == 0 ? "shown" : "hidden", item, "it is due");
+  }
+
+  private static String locks(Sandbox sandbox, String person) {
+    return sandbox.api().get("/api/v1/locks", sandbox.person(person)).body();
+  }
+
+  private static List<String> holders(Sandbox sandbox, String person) {
+    return Stream.of(Json.read(locks(sandbox, person), LockSummary[].class))
+        .flatMap(lock -> lock.holder().stream())
+        .map(LockSummary.Standing::run)
+        .toList();
+  }
+}
