@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 
 /**
  * Measures, and writes Markdown: {@code bench/run [all|compare|parked|growth|server|cluster|alert]
- * [rounds] [runs]}, {@code bench/run diagnosis [rounds]}, {@code bench/run journal|journal-waits
- * ROUNDS RUNS FOLDER [TEMPORAL]}, or {@code bench/run year RUNS FOLDER}.
+ * [rounds] [runs]}, {@code bench/run diagnosis [rounds]}, {@code bench/run lists [rounds] [runs]},
+ * {@code bench/run journal|journal-waits ROUNDS RUNS FOLDER [TEMPORAL]}, or {@code bench/run year
+ * RUNS FOLDER}.
  */
 public final class BenchApplication {
 
@@ -25,6 +26,7 @@ public final class BenchApplication {
   private static final List<Integer> CHANGES = List.of(50, 250);
 
   private static final int PARKED = 2_000;
+  private static final int OPEN = 1_000;
 
   private BenchApplication() {}
 
@@ -45,6 +47,7 @@ public final class BenchApplication {
       case "parked" -> parked();
       case "growth" -> growth();
       case "server", "cluster", "alert", "diagnosis" -> onRealParts(List.of(what), rounds, runs);
+      case "lists" -> lists(rounds, arguments.length > 2 ? runs : OPEN);
       case "journal" ->
           System.out.println(
               JournalCost.table(
@@ -61,7 +64,7 @@ public final class BenchApplication {
       }
       default ->
           throw new IllegalArgumentException(
-              "\"%s\" is no measurement; expected all, compare, parked, growth, server, cluster, alert, diagnosis, journal, journal-waits or year"
+              "\"%s\" is no measurement; expected all, compare, parked, growth, server, cluster, alert, diagnosis, lists, journal, journal-waits or year"
                   .formatted(what));
     }
   }
@@ -99,13 +102,20 @@ public final class BenchApplication {
     System.out.println(changes.table(CHANGES, 3));
   }
 
+  private static void lists(int rounds, int runs) throws IOException, InterruptedException {
+    try (Sandbox sandbox = Sandbox.prepare(sandboxOptions())) {
+      OpenRunLists.print(sandbox, rounds, List.of(Math.ceilDiv(runs, 10), runs), System.out);
+    }
+  }
+
+  private static SandboxOptions sandboxOptions() {
+    Path home = Path.of(System.getProperty("tasuki.home", "."));
+    return SandboxOptions.quiet(home, home.resolve("bench/target/sandbox"));
+  }
+
   private static void onRealParts(List<String> parts, int rounds, int runs)
       throws IOException, InterruptedException {
-    Path home = Path.of(System.getProperty("tasuki.home", "."));
-    SandboxOptions options =
-        SandboxOptions.quiet(home, home.resolve("bench/target/sandbox"))
-            .on(SandboxOptions.Cluster.REAL);
-    try (Sandbox sandbox = Sandbox.prepare(options)) {
+    try (Sandbox sandbox = Sandbox.prepare(sandboxOptions().on(SandboxOptions.Cluster.REAL))) {
       if (parts.contains("server")) {
         onServer(sandbox, rounds, runs);
       }
