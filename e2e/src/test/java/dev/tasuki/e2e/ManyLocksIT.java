@@ -28,7 +28,7 @@ final class ManyLocksIT {
   private static final int LOCKS = 16;
   private static final String RUNBOOK =
       """
-      runbook: %s
+      runbook: NAME
       title: Have a person do it
       category: communication
       owner: "@sre-oncall"
@@ -51,7 +51,7 @@ final class ManyLocksIT {
         Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("box")))) {
       Path runbooks = OwnRunbook.runbooksIn(folder, sandbox);
       for (String id : List.of("shown", "hidden")) {
-        Files.writeString(runbooks.resolve(id + ".yaml"), RUNBOOK.formatted(id));
+        Files.writeString(runbooks.resolve(id + ".yaml"), RUNBOOK.replace("NAME", id));
       }
       sandbox.configure(yaml -> yaml.replace("  may:\n", VIEWS));
       sandbox.slack().fake().waitLonger();

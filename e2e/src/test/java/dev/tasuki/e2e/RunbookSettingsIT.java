@@ -59,7 +59,7 @@ final class RunbookSettingsIT {
           environments: { staging: { limits: { notReadyPercent: 15 } } }
           targets: { prod-a: { limits: { notReadyPercent: 10 }, parameters: { patience: 7s } } }
           triggers:
-            add: [{ source: schedule, cron: "* * * * *", zone: UTC, target: prod-b, with: { node: %s } }]
+            add: [{ source: schedule, cron: "* * * * *", zone: UTC, target: prod-b, with: { node: NODE } }]
           steps:
             before-change: [{ run: mark-node, with: { node: "${params.node}" } }]
             after-verify: [{ run: tell, with: { text: "replaced ${params.node}" } }]
@@ -70,7 +70,7 @@ final class RunbookSettingsIT {
       api:
         clients:
           holmes:
-            tokens: [{ hash: "%s", expires: 2999-01-01 }]
+            tokens: [{ hash: "HASH", expires: 2999-01-01 }]
             runbooks: [node-replace]
             targets: [prod-a]
             modes: [diagnose, execute]
@@ -147,7 +147,9 @@ final class RunbookSettingsIT {
                     .replaceFirst(
                         "  prod-b: \\{ environment: production(.*\n)",
                         "  prod-b: { environment: staging$1  prod-c: { environment: production$1")
-                + LATER.formatted(third.node(), Json.digestOfText(AGENT.token())));
+                + LATER
+                    .replace("NODE", third.node())
+                    .replace("HASH", Json.digestOfText(AGENT.token())));
     sandbox.killWorker();
     sandbox.killStarter();
     sandbox.startApplications();
