@@ -1,9 +1,6 @@
 package dev.tasuki.catalogue.aws.operation;
 
-import java.io.IOException;
-import java.net.JarURLConnection;
 import java.net.URISyntaxException;
-import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,13 +32,16 @@ public record SdkJars(Path core) {
 
   /** Those of this installation; empty where the SDK is not on the class path. */
   public static Optional<SdkJars> installed() {
-    URL client = SdkJars.class.getResource("/software/amazon/awssdk/core/SdkClient.class");
     try {
-      return client != null && client.openConnection() instanceof JarURLConnection jar
-          ? Optional.of(new SdkJars(Path.of(jar.getJarFileURL().toURI())))
-          : Optional.empty();
-    } catch (IOException | URISyntaxException e) {
-      throw new IllegalStateException("cannot locate the jar of " + client, e);
+      Class<?> client =
+          Class.forName(
+              "software.amazon.awssdk.core.SdkClient", false, SdkJars.class.getClassLoader());
+      return Optional.of(
+          new SdkJars(Path.of(client.getProtectionDomain().getCodeSource().getLocation().toURI())));
+    } catch (ClassNotFoundException _) {
+      return Optional.empty();
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException("cannot locate the jar of sdk-core", e);
     }
   }
 
