@@ -1,8 +1,8 @@
-@import dev.tasuki.starter.console.Addresses
-@import dev.tasuki.starter.console.Words
+@import dev.tasuki.starter.console.PagePaths
+@import dev.tasuki.starter.console.PageWords
 @import dev.tasuki.starter.console.history.HistoryPage
 @import java.util.List
-@param Words words
+@param PageWords words
 @param HistoryPage page
 <div class="charts">
   @if(page.times().failure().isPresent())
@@ -20,7 +20,7 @@
         <svg class="columns-chart" viewBox="0 0 ${slots * 10} 100" preserveAspectRatio="none" role="group" aria-label="${words.text("chart." + chart.name())}">
           @for(int at = 0; at < chart.bars().size(); at++)
             !{var bar = chart.bars().get(at);}
-            <a href="${Addresses.incident(bar.incident().id())}">
+            <a href="${PagePaths.incident(bar.incident().id())}">
               <rect x="${at * 10 + 1}" y="${100 - chart.height(bar.time())}" width="8" height="${chart.height(bar.time())}"><title>${bar.incident().id()} ${bar.incident().opening().title()}: ${words.span(bar.time())}</title></rect>
             </a>
           @endfor

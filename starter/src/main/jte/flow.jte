@@ -1,8 +1,8 @@
 @import dev.tasuki.starter.console.Tone
-@import dev.tasuki.starter.console.Words
+@import dev.tasuki.starter.console.PageWords
 @import dev.tasuki.starter.console.runbook.FlowNode
 @import java.util.List
-@param Words words
+@param PageWords words
 @param List<FlowNode> nodes
 <ol class="flow">
   @for(var node : nodes)

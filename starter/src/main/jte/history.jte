@@ -1,4 +1,4 @@
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.history.HistoryPage
@@ -26,17 +26,17 @@
           <div class="row">
             @template.parts.icon(name = tone.icon(), tone = tone.style())
             <div class="grow">
-              <a class="title" href="${Addresses.run(run.id())}">${one.title()}</a>
+              <a class="title" href="${PagePaths.run(run.id())}">${one.title()}</a>
               <p class="muted facts">
                 <span>${run.target()}</span><span>${words.mode(run.mode())}</span><span>${words.text("by", run.requester())}</span>
-                @if(one.incident().isPresent())<span><a href="${Addresses.incident(one.incident().get())}">${one.incident().get()}</a></span>@endif
+                @if(one.incident().isPresent())<span><a href="${PagePaths.incident(one.incident().get())}">${one.incident().get()}</a></span>@endif
                 <span>@template.parts.time(words = words, at = run.started())</span>
                 @if(run.ended().isPresent())<span>${words.span(Duration.between(run.started(), run.ended().get()))}</span>@endif
               </p>
             </div>
             <div class="end">
               @template.parts.badge(tone = tone, label = words.state(run.state()))
-              @if(page.activity().isPresent())@template.parts.evidence(visit = visit, of = Addresses.run(run.id()), brief = true)@endif
+              @if(page.activity().isPresent())@template.parts.evidence(visit = visit, of = PagePaths.run(run.id()), brief = true)@endif
             </div>
           </div>
         @else
@@ -56,10 +56,10 @@
             <div class="row">
               <span class="avatar" aria-hidden="true">${row.person().isEmpty() ? "" : row.person().substring(0, 1)}</span>
               <div class="grow">
-                <p><strong>${row.person()}</strong> · ${words.text("history.did." + row.kind())} · <a href="${Addresses.run(row.run())}">${row.run().split(":", -1)[0]}</a></p>
+                <p><strong>${row.person()}</strong> · ${words.text("history.did." + row.kind())} · <a href="${PagePaths.run(row.run())}">${row.run().split(":", -1)[0]}</a></p>
                 <p class="muted">${row.text()}</p>
               </div>
-              <div class="end muted">@template.parts.time(words = words, at = row.at())@template.parts.evidence(visit = visit, of = Addresses.run(row.run()), brief = true)</div>
+              <div class="end muted">@template.parts.time(words = words, at = row.at())@template.parts.evidence(visit = visit, of = PagePaths.run(row.run()), brief = true)</div>
             </div>
           @else
             <p class="row muted">${words.text("history.no-activity")}</p>

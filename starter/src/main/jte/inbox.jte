@@ -1,4 +1,4 @@
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.inbox.InboxPage
@@ -16,7 +16,7 @@
     <div class="card">
       @for(var item : page.items())
         !{var held = item.kind().equals("held");}
-        <a class="row" href="${Addresses.run(item.run().id())}">
+        <a class="row" href="${PagePaths.run(item.run().id())}">
           <span class="tile ${held ? "held" : "waiting"}">@template.parts.icon(name = held ? "alert" : item.kind().equals("form") ? "form" : "shield")</span>
           <div class="grow">
             <p class="kind">${words.text("inbox." + item.kind())}@if(!item.who().isEmpty()) · ${String.join(", ", item.who())}@endif</p>

@@ -1,7 +1,7 @@
 @import dev.tasuki.incidents.model.IncidentWords
 @import dev.tasuki.incidents.report.ResponseTimes
 @import dev.tasuki.runs.view.LocalTimes
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.incident.IncidentScreen
 @import java.time.Duration
@@ -33,7 +33,7 @@
         </dl>
         <div class="links">
           @for(var link : incident.links().entrySet())
-            @if(Addresses.isWeb(link.getValue()))
+            @if(PagePaths.isWeb(link.getValue()))
               <a href="${link.getValue()}" rel="noreferrer">@template.parts.icon(name = "out")${link.getKey()}</a>
             @else
               <p>${link.getKey()}: ${link.getValue()}</p>
@@ -43,7 +43,7 @@
             <a href="/console/runbooks?incident=${incident.id()}">@template.parts.icon(name = "play")${words.text("incident.start")}</a>
           @endif
           <a href="/console/history?incident=${incident.id()}">@template.parts.icon(name = "history")${words.text("nav.history")}</a>
-          @if(page.evidence())@template.parts.evidence(visit = visit, of = Addresses.incident(incident.id()))@endif
+          @if(page.evidence())@template.parts.evidence(visit = visit, of = PagePaths.incident(incident.id()))@endif
         </div>
       </section>
       <div id="more" data-live>@template.parts.actions(visit = visit, forms = page.more(), style = "listed card")</div>

@@ -1,4 +1,4 @@
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.incident.IncidentScreen
 @param Visit visit
@@ -15,7 +15,7 @@
   </nav>
   <div class="card" id="incidents-list" data-live>
     @for(var incident : page.incidents())
-      <a class="row" href="${Addresses.incident(incident.id())}">
+      <a class="row" href="${PagePaths.incident(incident.id())}">
         <span class="tile ${incident.phase().active() ? IncidentScreen.tone(incident.severity()).style() : "idle"}">@template.parts.icon(name = "incidents")</span>
         <div class="grow">
           <strong>${incident.opening().title()}</strong>

@@ -1,5 +1,5 @@
 @import dev.tasuki.runbook.customise.SettingLines
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.runbook.RunbookScreen
@@ -18,7 +18,7 @@
   <div class="columns wide-aside">
     <div class="stack">
       @if(!plan.open().isEmpty())
-        <p class="banner waiting"><span><strong>${words.text("plan.open")}</strong> <a href="${Addresses.historyOf(plan.target().name())}">${words.text("plan.open.show")}</a></span></p>
+        <p class="banner waiting"><span><strong>${words.text("plan.open")}</strong> <a href="${PagePaths.historyOf(plan.target().name())}">${words.text("plan.open.show")}</a></span></p>
       @endif
       <section class="card">
         <h2>${words.text("plan.changes")}</h2>

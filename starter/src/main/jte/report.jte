@@ -1,5 +1,5 @@
 @import dev.tasuki.incidents.text.IncidentText
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.incident.IncidentScreen
@@ -36,7 +36,7 @@
             <p class="muted">${words.text("report.missing", String.join(", ", incident.missingFields().stream().map(name -> words.text("incident.field." + name)).toList()))}</p>
           @endif
         @endif
-        <a class="button" href="${Addresses.incident(incident.id())}/report.pdf">@template.parts.icon(name = "download")${words.text("report.pdf")}</a>
+        <a class="button" href="${PagePaths.incident(incident.id())}/report.pdf">@template.parts.icon(name = "download")${words.text("report.pdf")}</a>
       </section>
       @template.parts.actions(visit = visit, forms = page.actions(), style = "listed card")
     </aside>

@@ -1,5 +1,5 @@
 @import dev.tasuki.configuration.WebUi
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.runbook.RunbookScreen
@@ -16,7 +16,7 @@
   <p class="muted">${words.text(page.found().isEmpty() ? "runbooks.none" : page.nearest() ? "runbooks.nearest" : "runbooks.found", page.found().size())}</p>
   <div class="tiles">
     @for(var found : page.found())
-      <a class="card pad" href="${Addresses.runbook(found.runbook().id())}${incident.isEmpty() ? "" : "?incident=" + WebUi.encoded(incident)}">
+      <a class="card pad" href="${PagePaths.runbook(found.runbook().id())}${incident.isEmpty() ? "" : "?incident=" + WebUi.encoded(incident)}">
         <p class="kind">${found.runbook().category()}</p>
         <strong>${found.runbook().title()}</strong>
         <p class="muted clamped">${found.runbook().summary().orElse("")}</p>

@@ -1,8 +1,8 @@
 @import dev.tasuki.configuration.WebUi
 @import dev.tasuki.starter.console.AssetRoutes
 @import dev.tasuki.starter.console.SignInPage
-@import dev.tasuki.starter.console.Words
-@param Words words
+@import dev.tasuki.starter.console.PageWords
+@param PageWords words
 @param SignInPage page
 <!DOCTYPE html>
 <html lang="${words.language().getLanguage()}">

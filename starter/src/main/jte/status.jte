@@ -1,5 +1,5 @@
 @import dev.tasuki.runs.signed.SwitchScope
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.status.StatusPage
 @param Visit visit
@@ -43,7 +43,7 @@
           @for(var finding : report.findings())
             <div class="row">
               <div class="grow">
-                <a class="title" href="${finding.run().map(Addresses::run).orElse(Addresses.runbook(finding.runbook()))}">${finding.runbook()} · ${finding.target()}</a>
+                <a class="title" href="${finding.run().map(PagePaths::run).orElse(PagePaths.runbook(finding.runbook()))}">${finding.runbook()} · ${finding.target()}</a>
                 <p class="muted">${finding.why()}</p>
               </div>
             </div>

@@ -1,9 +1,9 @@
 @import dev.tasuki.incidents.model.IncidentView
 @import dev.tasuki.incidents.model.IncidentWords
 @import dev.tasuki.starter.console.Tone
-@import dev.tasuki.starter.console.Words
+@import dev.tasuki.starter.console.PageWords
 @import dev.tasuki.starter.console.incident.IncidentScreen
-@param Words words
+@param PageWords words
 @param IncidentView incident
 @if(incident.opening().drill())@template.parts.badge(tone = Tone.WAITING, label = words.text("incident.drill"))@endif
 @if(!incident.opening().restrictedTo().isEmpty())@template.parts.badge(tone = Tone.HELD, label = words.text("incident.restricted", incident.opening().restrictedTo()))@endif

@@ -1,7 +1,7 @@
 @import dev.tasuki.incidents.model.IncidentView
-@import dev.tasuki.starter.console.Addresses
-@import dev.tasuki.starter.console.Words
-@param Words words
+@import dev.tasuki.starter.console.PagePaths
+@import dev.tasuki.starter.console.PageWords
+@param PageWords words
 @param IncidentView incident
 @param boolean report
 <header class="top" id="head" data-live>
@@ -15,6 +15,6 @@
   </div>
 </header>
 <nav class="tabs" aria-label="${incident.id()}">
-  <a href="${Addresses.incident(incident.id())}" aria-current="${report ? null : "page"}">${words.text("incident.overview")}</a>
-  <a href="${Addresses.incident(incident.id())}/report" aria-current="${report ? "page" : null}">${words.text("report")}</a>
+  <a href="${PagePaths.incident(incident.id())}" aria-current="${report ? null : "page"}">${words.text("incident.overview")}</a>
+  <a href="${PagePaths.incident(incident.id())}/report" aria-current="${report ? "page" : null}">${words.text("report")}</a>
 </nav>

@@ -1,8 +1,8 @@
 @import dev.tasuki.incidents.model.IncidentPhase
 @import dev.tasuki.incidents.model.IncidentView
 @import dev.tasuki.incidents.model.IncidentWords
-@import dev.tasuki.starter.console.Words
-@param Words words
+@import dev.tasuki.starter.console.PageWords
+@param PageWords words
 @param IncidentView incident
 <ol class="phases">
   @for(var phase : IncidentPhase.values())

@@ -1,5 +1,5 @@
 @import dev.tasuki.incidents.model.IncidentRun
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.incident.IncidentScreen
@@ -10,7 +10,7 @@
   <h2>${words.text("runs")} <span class="count">${incident.runs().size()}</span></h2>
   @for(var run : incident.runs().reversed())
     !{var tone = Tone.ofRun(run.state());}
-    <a class="row" href="${Addresses.run(run.id())}">
+    <a class="row" href="${PagePaths.run(run.id())}">
       @template.parts.icon(name = tone.icon(), tone = tone.style())
       <div class="grow">
         <strong>${run.title().isEmpty() ? run.runbook() : run.title()}</strong>

@@ -1,6 +1,6 @@
 @import dev.tasuki.starter.console.AssetRoutes
-@import dev.tasuki.starter.console.Words
-@param Words words
+@import dev.tasuki.starter.console.PageWords
+@param PageWords words
 @param String title
 <head>
   <meta charset="utf-8">

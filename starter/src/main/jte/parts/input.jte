@@ -1,6 +1,6 @@
-@import dev.tasuki.starter.console.Words
+@import dev.tasuki.starter.console.PageWords
 @import dev.tasuki.starter.console.form.Input
-@param Words words
+@param PageWords words
 @param Input input
 @param String value
 @param boolean filter = false

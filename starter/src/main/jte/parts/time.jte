@@ -1,6 +1,6 @@
-@import dev.tasuki.starter.console.Words
+@import dev.tasuki.starter.console.PageWords
 @import java.time.Instant
-@param Words words
+@param PageWords words
 @param Instant at
 @param boolean ago = false
 <time datetime="${at.toString()}" title="${words.time(at)} ${words.zoneName()}">${ago ? words.ago(at) : words.time(at)}</time>

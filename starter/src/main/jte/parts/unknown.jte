@@ -1,6 +1,6 @@
 @import dev.tasuki.starter.console.Reading
-@import dev.tasuki.starter.console.Words
-@param Words words
+@import dev.tasuki.starter.console.PageWords
+@param PageWords words
 @param Reading<?> reading
 @if(reading.failure().isPresent())
   <div class="row">

@@ -1,6 +1,6 @@
-@import dev.tasuki.starter.console.Words
+@import dev.tasuki.starter.console.PageWords
 @import java.util.Map
-@param Words words
+@param PageWords words
 @param Map<String, Object> values
 @if(!values.isEmpty())
   <dl class="values">

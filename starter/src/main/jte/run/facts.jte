@@ -1,4 +1,4 @@
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.run.RunScreen
 @import java.time.Duration
@@ -7,12 +7,12 @@
 !{var words = visit.words(); var run = page.run();}
 <section class="card pad stack">
   <dl class="properties">
-    <dt>${words.text("runbook")}</dt><dd><a href="${Addresses.runbook(run.runbook())}">${run.runbook()}</a></dd>
+    <dt>${words.text("runbook")}</dt><dd><a href="${PagePaths.runbook(run.runbook())}">${run.runbook()}</a></dd>
     @if(page.parent().isPresent())
-      <dt>${words.text("run.parent")}</dt><dd><a href="${Addresses.run(page.parent().get())}">${words.text("run.parent.open")}</a></dd>
+      <dt>${words.text("run.parent")}</dt><dd><a href="${PagePaths.run(page.parent().get())}">${words.text("run.parent.open")}</a></dd>
     @endif
     @if(page.incident().isPresent())
-      <dt>${words.text("incident")}</dt><dd><a href="${Addresses.incident(page.incident().get())}">${page.incident().get()}</a></dd>
+      <dt>${words.text("incident")}</dt><dd><a href="${PagePaths.incident(page.incident().get())}">${page.incident().get()}</a></dd>
     @endif
     <dt>${words.text("mode")}</dt><dd>${words.mode(run.mode().word())}</dd>
     <dt>${words.text("started")}</dt><dd>@template.parts.time(words = words, at = run.started()) ${words.zoneName()}</dd>
@@ -20,7 +20,7 @@
     @if(run.alert().isPresent())
       !{var alert = run.alert().get();}
       <dt>${words.text("alert")}</dt>
-      <dd>@if(Addresses.isWeb(alert.link()))<a href="${alert.link()}" rel="noreferrer">${alert.name()}</a>@else${alert.name()}@endif</dd>
+      <dd>@if(PagePaths.isWeb(alert.link()))<a href="${alert.link()}" rel="noreferrer">${alert.name()}</a>@else${alert.name()}@endif</dd>
     @endif
     @for(var lock : run.locks())
       <dt>${words.text("lock")}</dt>
@@ -35,7 +35,7 @@
   @endif
   <div class="links">
     <a href="${page.temporalUi()}" rel="noreferrer">@template.parts.icon(name = "out")${words.text("run.temporal")}</a>
-    @if(page.evidence())@template.parts.evidence(visit = visit, of = Addresses.run(run.id()))@endif
+    @if(page.evidence())@template.parts.evidence(visit = visit, of = PagePaths.run(run.id()))@endif
     <p class="code">${run.id()}</p>
   </div>
 </section>

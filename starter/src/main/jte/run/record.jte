@@ -1,9 +1,9 @@
 @import dev.tasuki.runs.view.RunView
 @import dev.tasuki.runs.view.UndoState
 @import dev.tasuki.starter.console.Tone
-@import dev.tasuki.starter.console.Words
+@import dev.tasuki.starter.console.PageWords
 @import dev.tasuki.starter.console.run.StepRow
-@param Words words
+@param PageWords words
 @param RunView run
 <section class="card">
   <h2>${words.text("run.changes")} <span class="count">${run.changes().size()}</span></h2>

@@ -1,8 +1,8 @@
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.runs.view.StepState
-@import dev.tasuki.starter.console.Words
+@import dev.tasuki.starter.console.PageWords
 @import dev.tasuki.starter.console.run.RunScreen
-@param Words words
+@param PageWords words
 @param RunScreen page
 <section class="card">
   <h2>${words.text("run.steps")}</h2>
@@ -12,7 +12,7 @@
       <li class="depth-${Math.min(step.depth(), 4)} ${row.took().isEmpty() ? "muted" : ""}">
         <span class="state" role="img" aria-label="${state}" title="${state}">@template.parts.icon(name = tone.icon(), tone = tone.style())</span>
         <div class="grow">
-          <p title="${step.action()}">@if(row.child().isPresent())<a href="${Addresses.run(row.child().get())}">${row.title()}</a>@else${row.title()}@endif</p>
+          <p title="${step.action()}">@if(row.child().isPresent())<a href="${PagePaths.run(row.child().get())}">${row.title()}</a>@else${row.title()}@endif</p>
           @if(!step.detail().isEmpty() && step.state() != StepState.SKIPPED)<p class="muted detail">${row.detail(words)}</p>@endif
           @if(step.attempts() > 1)<p class="muted detail">${words.ofRuns("step.attempts", step.attempts())}</p>@endif
         </div>

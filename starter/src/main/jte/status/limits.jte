@@ -1,4 +1,4 @@
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.status.StatusPage
 @import dev.tasuki.starter.run.RunIds
@@ -33,7 +33,7 @@
           <strong>${lock.key()}</strong>
           <p class="muted facts">
             @for(var holder : lock.holder().stream().toList())
-              <span>@if(RunIds.isWhole(holder.run()))<a href="${Addresses.run(holder.run())}">${holder.runbook()}</a>@else${words.text("status.lock.hidden")}@endif</span>
+              <span>@if(RunIds.isWhole(holder.run()))<a href="${PagePaths.run(holder.run())}">${holder.runbook()}</a>@else${words.text("status.lock.hidden")}@endif</span>
               <span>@template.parts.time(words = words, at = holder.since(), ago = true)</span>
             @endfor
             @if(lock.settled().isPresent())<span>${words.text("until", words.time(lock.settled().get()))}</span>@endif

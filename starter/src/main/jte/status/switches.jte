@@ -1,5 +1,5 @@
 @import dev.tasuki.runs.signed.SwitchScope
-@import dev.tasuki.starter.console.Addresses
+@import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.status.StatusPage
@@ -14,7 +14,7 @@
     @for(var pause : switches.paused().stream().filter(it -> it.scope() != SwitchScope.EVERYTHING).toList())
       <div class="row wraps">
         <div class="grow">
-          @if(pause.scope() == SwitchScope.RUN)<a class="title" href="${Addresses.run(pause.name())}">${pause.name()}</a>@else<strong>${pause.name()}</strong>@endif
+          @if(pause.scope() == SwitchScope.RUN)<a class="title" href="${PagePaths.run(pause.name())}">${pause.name()}</a>@else<strong>${pause.name()}</strong>@endif
           <p class="muted">${pause.by()}, ${words.time(pause.since())}: ${pause.reason()}</p>
         </div>
         @template.parts.actions(visit = visit, forms = forms.resume(pause.scope(), pause.name()))

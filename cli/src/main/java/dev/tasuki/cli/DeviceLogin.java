@@ -3,7 +3,7 @@ package dev.tasuki.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.systems.PrivateUrls;
-import dev.tasuki.protocol.api.LoginIssuer;
+import dev.tasuki.protocol.api.login.LoginIssuer;
 import dev.tasuki.runs.view.TerminalText;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;

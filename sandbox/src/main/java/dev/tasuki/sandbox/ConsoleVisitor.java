@@ -2,7 +2,7 @@ package dev.tasuki.sandbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.tasuki.protocol.api.SignInLink;
+import dev.tasuki.protocol.api.login.SignInLink;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.CookieManager;

@@ -5,7 +5,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.WebUi;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.configuration.console.RunPageLinks;
-import dev.tasuki.protocol.api.SignInLink;
+import dev.tasuki.protocol.api.login.SignInLink;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.json.Json;
 import java.net.URI;

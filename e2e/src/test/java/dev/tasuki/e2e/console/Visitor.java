@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.WebUi;
-import dev.tasuki.protocol.api.SignInLink;
+import dev.tasuki.protocol.api.login.SignInLink;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.values.json.Json;

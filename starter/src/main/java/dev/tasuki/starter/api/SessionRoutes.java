@@ -1,9 +1,9 @@
 package dev.tasuki.starter.api;
 
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.protocol.api.LoginIssuer;
-import dev.tasuki.protocol.api.SessionAnswer;
-import dev.tasuki.protocol.api.SignInLink;
+import dev.tasuki.protocol.api.login.LoginIssuer;
+import dev.tasuki.protocol.api.login.SessionAnswer;
+import dev.tasuki.protocol.api.login.SignInLink;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.starter.identity.OidcLogins;

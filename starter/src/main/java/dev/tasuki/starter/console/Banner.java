@@ -13,7 +13,7 @@ import java.util.List;
  * @param code of a refusal; empty for good news
  */
 public record Banner(String text, List<String> details, String code) {
-  public static Banner of(RunbookException refusal, Words words) {
+  public static Banner of(RunbookException refusal, PageWords words) {
     List<Text> lines = RefusalLines.of(refusal.text());
     Text first = lines.isEmpty() ? Text.EMPTY : lines.getFirst();
     String text =

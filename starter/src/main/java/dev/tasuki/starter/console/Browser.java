@@ -63,7 +63,7 @@ record Browser(HttpRequest<?> request, ConsoleSettings console) {
         : "tasuki-" + URI.create(console.origin()).getPort() + "-" + name;
   }
 
-  Words words(TasukiConfiguration configuration, Instant now) {
+  PageWords words(TasukiConfiguration configuration, Instant now) {
     Locale language =
         cookie(LANGUAGE)
             .map(word -> ConfigurationReader.LANGUAGES.get(word))
@@ -81,7 +81,7 @@ record Browser(HttpRequest<?> request, ConsoleSettings console) {
             .map(Cookie::getValue)
             .flatMap(Browser::zone)
             .orElse(configuration.zone());
-    return new Words(language, zone, now);
+    return new PageWords(language, zone, now);
   }
 
   /** Browsers list languages in the order of preference. */

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 /** One part of a page: what was read, or why it is not known. The other parts are shown anyway. */
 public record Reading<T>(Optional<T> value, Optional<Banner> failure) {
-  public static <T> Reading<T> of(Words words, Supplier<T> read) {
+  public static <T> Reading<T> of(PageWords words, Supplier<T> read) {
     try {
       return new Reading<>(Optional.of(read.get()), Optional.empty());
     } catch (RunbookException e) {

@@ -23,13 +23,13 @@ public final class RunbookTitles {
   }
 
   /** The id itself where no such runbook is loaded. */
-  public String of(String id, Words words) {
+  public String of(String id, PageWords words) {
     return (runbooks.loaded() ? runbooks.find(id) : Optional.<StartableRunbook>empty())
         .map(found -> definition(found, words).title())
         .orElse(id);
   }
 
-  public RunbookDefinition definition(StartableRunbook runbook, Words words) {
+  public RunbookDefinition definition(StartableRunbook runbook, PageWords words) {
     return translated
         .asMap()
         .computeIfAbsent(runbook, _ -> new ConcurrentHashMap<>())

@@ -127,7 +127,7 @@ final class SignInRoutes {
   @Consumes(MediaType.ALL)
   HttpResponse<?> signOut(HttpRequest<?> request, @Body byte[] body) {
     MutableHttpResponse<?> response =
-        visits.act(request, body, _ -> new Reply.Moved(Visits.SIGN_IN, ""));
+        visits.act(request, body, _ -> new PageReply.Moved(Visits.SIGN_IN, ""));
     return response.status() == HttpStatus.SEE_OTHER
         ? HttpResponse.seeOther(URI.create(Visits.SIGN_IN))
             .cookie(visits.browser(request).clear(Browser.SESSION))

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record Visit(
     Person person,
-    Words words,
+    PageWords words,
     String address,
     FormValues query,
     FormValues form,
@@ -23,8 +23,8 @@ public record Visit(
     Optional<Banner> banner) {
 
   /** Back to the same page. */
-  public Reply back(Answer answer) {
-    return new Reply.Moved(address, Sentences.in(answer.message(), words.language()));
+  public PageReply back(Answer answer) {
+    return new PageReply.Moved(address, Sentences.in(answer.message(), words.language()));
   }
 
   /** The address with one parameter of its query replaced. */

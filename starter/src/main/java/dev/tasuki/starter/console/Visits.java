@@ -56,7 +56,7 @@ public final class Visits {
   }
 
   /** Answers a GET, which changes nothing. */
-  public MutableHttpResponse<?> show(HttpRequest<?> request, Function<Visit, Reply> page) {
+  public MutableHttpResponse<?> show(HttpRequest<?> request, Function<Visit, PageReply> page) {
     Browser browser = browser(request);
     Optional<String> notice =
         browser.cookie(Browser.NOTICE).filter(_ -> !browser.polls()).map(Browser::unpacked);
@@ -80,8 +80,8 @@ public final class Visits {
   public MutableHttpResponse<?> act(
       HttpRequest<?> request,
       byte[] body,
-      Function<Visit, Reply> order,
-      Function<Visit, Reply> page) {
+      Function<Visit, PageReply> order,
+      Function<Visit, PageReply> page) {
     return posted(
         request,
         body,
@@ -97,7 +97,7 @@ public final class Visits {
 
   /** Answers a form that has no page of its own, such as that of a download. */
   public MutableHttpResponse<?> act(
-      HttpRequest<?> request, byte[] body, Function<Visit, Reply> order) {
+      HttpRequest<?> request, byte[] body, Function<Visit, PageReply> order) {
     return posted(request, body, (browser, visit) -> respond(browser, visit, HttpStatus.OK, order));
   }
 
@@ -139,7 +139,7 @@ public final class Visits {
    */
   MutableHttpResponse<?> signInPage(
       Browser browser, HttpStatus status, String member, Optional<RunbookException> why) {
-    Words words = browser.words(configuration, clock.instant());
+    PageWords words = browser.words(configuration, clock.instant());
     SignInPage page =
         new SignInPage(
             browser.console().origin(),
@@ -149,7 +149,7 @@ public final class Visits {
             SignInRoutes.next(browser.query().get("next")),
             why.map(e -> Banner.of(e, words)),
             browser.query().find("unsent").isPresent());
-    return Templates.html(status, "signIn", Map.of("words", words, "page", page));
+    return PageTemplates.html(status, "signIn", Map.of("words", words, "page", page));
   }
 
   private MutableHttpResponse<?> signedIn(
@@ -179,14 +179,14 @@ public final class Visits {
   }
 
   private static MutableHttpResponse<?> respond(
-      Browser browser, Visit visit, HttpStatus status, Function<Visit, Reply> page) {
+      Browser browser, Visit visit, HttpStatus status, Function<Visit, PageReply> page) {
     try {
       return response(browser, visit, status, page.apply(visit));
     } catch (RunbookException e) {
       HttpStatus failed = HttpProblems.status(e.error());
       Map<String, Object> parameters =
           Map.of("visit", visit, "why", said(e, visit), "status", failed.getCode());
-      return Templates.html(failed, "problem", parameters);
+      return PageTemplates.html(failed, "problem", parameters);
     }
   }
 
@@ -198,18 +198,18 @@ public final class Visits {
   }
 
   private static MutableHttpResponse<?> response(
-      Browser browser, Visit visit, HttpStatus status, Reply reply) {
+      Browser browser, Visit visit, HttpStatus status, PageReply reply) {
     return switch (reply) {
-      case Reply.Screen it ->
-          Templates.html(status, it.template(), Map.of("visit", visit, "page", it.page()));
-      case Reply.Moved it ->
+      case PageReply.Screen it ->
+          PageTemplates.html(status, it.template(), Map.of("visit", visit, "page", it.page()));
+      case PageReply.Moved it ->
           HttpResponse.seeOther(URI.create(it.path()))
               .cookie(
                   browser.set(
                       Browser.NOTICE,
                       Browser.packed(ShortText.of(it.notice(), LONGEST_NOTICE)),
                       Duration.ofMinutes(1)));
-      case Reply.Download it ->
+      case PageReply.Download it ->
           HttpResponse.ok(it.content())
               .contentType(it.type())
               .header(

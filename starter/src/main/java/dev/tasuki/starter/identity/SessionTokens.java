@@ -1,6 +1,6 @@
 package dev.tasuki.starter.identity;
 
-import dev.tasuki.protocol.api.SessionAnswer;
+import dev.tasuki.protocol.api.login.SessionAnswer;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.SignedAs;

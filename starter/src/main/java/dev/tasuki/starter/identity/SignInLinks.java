@@ -4,7 +4,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.protocol.api.SignInLink;
+import dev.tasuki.protocol.api.login.SignInLink;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.SignedAs;
 import dev.tasuki.starter.run.TemporalFailures;

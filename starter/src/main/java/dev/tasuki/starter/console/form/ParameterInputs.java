@@ -2,7 +2,7 @@ package dev.tasuki.starter.console.form;
 
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
-import dev.tasuki.starter.console.Words;
+import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.text.ParameterText;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,8 @@ public final class ParameterInputs {
 
   private ParameterInputs() {}
 
-  public static List<Input> of(List<Parameter> parameters, Map<String, Object> given, Words words) {
+  public static List<Input> of(
+      List<Parameter> parameters, Map<String, Object> given, PageWords words) {
     return parameters.stream()
         .map(one -> input(one, Optional.ofNullable(given.get(one.name())), words))
         .toList();
@@ -35,7 +36,7 @@ public final class ParameterInputs {
     return values;
   }
 
-  private static Input input(Parameter parameter, Optional<Object> given, Words words) {
+  private static Input input(Parameter parameter, Optional<Object> given, PageWords words) {
     String name = PREFIX + parameter.name();
     List<String> choices = ParameterText.texts(parameter, parameter.choices());
     Input input;
@@ -61,7 +62,7 @@ public final class ParameterInputs {
         .withHint(hint(parameter, choices, words));
   }
 
-  private static String hint(Parameter parameter, List<String> choices, Words words) {
+  private static String hint(Parameter parameter, List<String> choices, PageWords words) {
     List<String> parts =
         new ArrayList<>(parameter.description().filter(text -> !text.isBlank()).stream().toList());
     if (Set.of(ParameterType.SECRET, ParameterType.LIST, ParameterType.TIMESTAMP)

@@ -4,8 +4,8 @@ import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.report.IncidentMetrics;
 import dev.tasuki.incidents.report.ResponseTimes;
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Tone;
-import dev.tasuki.starter.console.Words;
 import dev.tasuki.starter.console.history.HistoryPage.Bar;
 import dev.tasuki.starter.console.history.HistoryPage.Outcomes;
 import dev.tasuki.starter.console.history.HistoryPage.Share;
@@ -31,7 +31,8 @@ final class Charts {
   private Charts() {}
 
   /** Of the real incidents that were opened in the period, with the metrics of the API. */
-  static List<TimeChart> times(List<IncidentView> all, Instant from, Instant until, Words words) {
+  static List<TimeChart> times(
+      List<IncidentView> all, Instant from, Instant until, PageWords words) {
     IncidentMetrics metrics = IncidentMetrics.of(all, from, until, words.now(), words.zone());
     List<IncidentView> real =
         all.stream()

@@ -8,12 +8,12 @@ import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.console.ConsoleOn;
+import dev.tasuki.starter.console.PageReply;
+import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Reading;
-import dev.tasuki.starter.console.Reply;
 import dev.tasuki.starter.console.RunbookTitles;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
-import dev.tasuki.starter.console.Words;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.Input;
 import dev.tasuki.starter.console.history.HistoryPage.Listed;
@@ -89,7 +89,7 @@ final class HistoryRoutes {
   @Consumes(MediaType.ALL)
   HttpResponse<?> evidenceOfRun(HttpRequest<?> request, String id, @Body byte[] body) {
     return visits.act(
-        request, body, visit -> new Reply.Download(id + ".zip", ZIP, journal.ofRun(visit, id)));
+        request, body, visit -> new PageReply.Download(id + ".zip", ZIP, journal.ofRun(visit, id)));
   }
 
   @Post("/incidents/{id}/evidence")
@@ -99,12 +99,12 @@ final class HistoryRoutes {
         request,
         body,
         visit ->
-            new Reply.Download(
+            new PageReply.Download(
                 id + ".zip", ZIP, journal.ofIncident(visit, incidents.view(visit.person(), id))));
   }
 
-  private Reply page(Visit visit) {
-    Words words = visit.words();
+  private PageReply page(Visit visit) {
+    PageWords words = visit.words();
     FormValues query = visit.query();
     Optional<IncidentView> incident =
         query.find("incident").map(id -> incidents.view(visit.person(), id));
@@ -135,7 +135,7 @@ final class HistoryRoutes {
                     it ->
                         it.runs().stream().anyMatch(one -> (run + ":").startsWith(one.id() + ":")))
                 .orElse(true);
-    return new Reply.Screen(
+    return new PageReply.Screen(
         "history",
         new HistoryPage(
             filters(visit, from, lastDay),
@@ -199,7 +199,7 @@ final class HistoryRoutes {
   }
 
   private List<Input> filters(Visit visit, Instant from, Instant lastDay) {
-    Words words = visit.words();
+    PageWords words = visit.words();
     List<String> states = Stream.of(RunState.values()).map(RunState::word).toList();
     Stream<Input> days =
         Stream.of(

@@ -9,7 +9,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.console.ConsoleOn;
-import dev.tasuki.starter.console.Reply;
+import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.RunbookTitles;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
@@ -64,7 +64,7 @@ final class InboxRoutes {
     return visits.show(request, this::page);
   }
 
-  private Reply page(Visit visit) {
+  private PageReply page(Visit visit) {
     WaitingRuns.Listing all = waiting.all();
     Map<List<Object>, Boolean> visible = new HashMap<>();
     Map<Optional<String>, Person> commanding = new HashMap<>();
@@ -97,7 +97,7 @@ final class InboxRoutes {
                         .stream())
             .toList();
     int gone = rows.size() - items.size();
-    return new Reply.Screen(
+    return new PageReply.Screen(
         "inbox",
         new InboxPage(
             others,

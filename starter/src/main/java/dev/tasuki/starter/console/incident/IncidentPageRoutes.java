@@ -11,12 +11,12 @@ import dev.tasuki.incidents.text.IncidentText;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.policy.IncidentRights;
 import dev.tasuki.record.Target;
-import dev.tasuki.starter.console.Addresses;
 import dev.tasuki.starter.console.ConsoleOn;
-import dev.tasuki.starter.console.Reply;
+import dev.tasuki.starter.console.PagePaths;
+import dev.tasuki.starter.console.PageReply;
+import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
-import dev.tasuki.starter.console.Words;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.Input;
 import dev.tasuki.starter.incident.Incidents;
@@ -75,9 +75,9 @@ final class IncidentPageRoutes {
         visit -> {
           IncidentView opened =
               incidents.open(
-                  visit.person(), IncidentOrders.opening(visit.form()), visit.form().clickId());
-          return new Reply.Moved(
-              Addresses.incident(opened.id()), visit.words().text("incident.opened", opened.id()));
+                  visit.person(), FormCommands.opening(visit.form()), visit.form().clickId());
+          return new PageReply.Moved(
+              PagePaths.incident(opened.id()), visit.words().text("incident.opened", opened.id()));
         },
         this::listing);
   }
@@ -110,19 +110,19 @@ final class IncidentPageRoutes {
         request,
         visit -> {
           IncidentView incident = incidents.view(visit.person(), id);
-          return new Reply.Download(
+          return new PageReply.Download(
               incident.id() + ".pdf",
               MediaType.APPLICATION_PDF,
               ReportPdf.of(text(visit, incident), incident.id(), visit.words().language()));
         });
   }
 
-  private Reply order(Visit visit, String id) {
-    IncidentCommand command = IncidentOrders.command(visit.form(), visit.words().zone());
+  private PageReply order(Visit visit, String id) {
+    IncidentCommand command = FormCommands.command(visit.form(), visit.words().zone());
     return visit.back(incidents.order(visit.person(), id, command, visit.form().clickId()));
   }
 
-  private Reply listing(Visit visit) {
+  private PageReply listing(Visit visit) {
     boolean all = visit.query().find("all").isPresent();
     List<IncidentView> found =
         all
@@ -130,11 +130,11 @@ final class IncidentPageRoutes {
             : incidents.list(visit.person(), false);
     List<ActionForm> forms =
         rights.mayCommand(visit.person(), List.of()) ? List.of(opening(visit)) : List.of();
-    return new Reply.Screen("incidents", new IncidentScreen.Listing(found, all, forms));
+    return new PageReply.Screen("incidents", new IncidentScreen.Listing(found, all, forms));
   }
 
   private ActionForm opening(Visit visit) {
-    Words words = visit.words();
+    PageWords words = visit.words();
     return ActionForm.of("open", words.text("incident.open"))
         .primary()
         .asking(
@@ -160,9 +160,9 @@ final class IncidentPageRoutes {
             Input.of("checkbox", "security", words.text("incident.security")).optional());
   }
 
-  private Reply page(Visit visit, String id) {
+  private PageReply page(Visit visit, String id) {
     IncidentForms forms = forms(visit, id);
-    return new Reply.Screen(
+    return new PageReply.Screen(
         "incident",
         new IncidentScreen(
             forms.incident(),
@@ -174,9 +174,9 @@ final class IncidentPageRoutes {
                 && forms.incident().opening().restrictedTo().isEmpty()));
   }
 
-  private Reply report(Visit visit, String id) {
+  private PageReply report(Visit visit, String id) {
     IncidentForms forms = forms(visit, id);
-    return new Reply.Screen(
+    return new PageReply.Screen(
         "report",
         new IncidentScreen.Report(
             forms.incident(), text(visit, forms.incident()), forms.ofReport()));

@@ -10,10 +10,10 @@ import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.starter.console.Addresses;
 import dev.tasuki.starter.console.ConsoleOn;
+import dev.tasuki.starter.console.PagePaths;
+import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Reading;
-import dev.tasuki.starter.console.Reply;
 import dev.tasuki.starter.console.RunbookTitles;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
@@ -92,11 +92,11 @@ final class RunPageRoutes {
         visit -> page(visit, id));
   }
 
-  private Reply page(Visit visit, String id) {
+  private PageReply page(Visit visit, String id) {
     RunPage page = runs.page(visit.person(), runs.find(visit.person(), id));
     RunView run = page.view();
     RunForms forms = new RunForms(visit, run, allowances, configuration.policy().breakGlass());
-    return new Reply.Screen(
+    return new PageReply.Screen(
         "run",
         new RunScreen(
             run,
@@ -133,14 +133,14 @@ final class RunPageRoutes {
     if (run.mode() != Mode.EXECUTE && run.state() == RunState.DONE) {
       next.add(
           new RunScreen.Next(
-              visit.words().text("next.execute"), Addresses.runbook(run.runbook()) + from));
+              visit.words().text("next.execute"), PagePaths.runbook(run.runbook()) + from));
     }
     for (int at = 0; at < run.proposals().size(); at++) {
       String runbook = run.proposals().get(at).runbook();
       next.add(
           new RunScreen.Next(
               titles.of(runbook, visit.words()),
-              Addresses.runbook(runbook) + from + "&proposal=" + at));
+              PagePaths.runbook(runbook) + from + "&proposal=" + at));
     }
     return next;
   }

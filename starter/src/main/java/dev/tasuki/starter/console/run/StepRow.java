@@ -3,8 +3,8 @@ package dev.tasuki.starter.console.run;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Tone;
-import dev.tasuki.starter.console.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -65,7 +65,7 @@ public record StepRow(
   }
 
   /** What the step says of itself; a run that it has started is called by the step's name. */
-  public String detail(Words words) {
+  public String detail(PageWords words) {
     String said = words.said(step.detailText());
     return child.map(id -> said.replace(id, id.substring(id.lastIndexOf(':') + 1))).orElse(said);
   }

@@ -3,7 +3,7 @@ package dev.tasuki.starter.console.runbook;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.runbook.search.RunbookSearch;
 import dev.tasuki.starter.console.ConsoleOn;
-import dev.tasuki.starter.console.Reply;
+import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.RunbookTitles;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
@@ -41,7 +41,7 @@ final class RunbookSearchRoutes {
 
   @Get
   HttpResponse<?> search(HttpRequest<?> request) {
-    return visits.show(request, visit -> new Reply.Screen("runbooks", listing(visit)));
+    return visits.show(request, visit -> new PageReply.Screen("runbooks", listing(visit)));
   }
 
   private RunbookScreen.Listing listing(Visit visit) {

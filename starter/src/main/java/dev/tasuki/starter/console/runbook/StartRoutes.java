@@ -14,13 +14,13 @@ import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.PlannedSteps;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.starter.console.Addresses;
 import dev.tasuki.starter.console.ConsoleOn;
-import dev.tasuki.starter.console.Reply;
+import dev.tasuki.starter.console.PagePaths;
+import dev.tasuki.starter.console.PageReply;
+import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.RunbookTitles;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
-import dev.tasuki.starter.console.Words;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.Input;
@@ -104,8 +104,8 @@ final class StartRoutes {
                 : form(visit, id, typed(visit, id)));
   }
 
-  private Reply form(Visit visit, String id, StartRequest given) {
-    Words words = visit.words();
+  private PageReply form(Visit visit, String id, StartRequest given) {
+    PageWords words = visit.words();
     StartableRunbook startable = runbooks.get(id);
     RunbookDefinition runbook = titles.definition(startable, words);
     List<String> places = places(runbook.target());
@@ -140,7 +140,7 @@ final class StartRoutes {
             .source()
             .map(it -> it.pin(words.language().getLanguage()))
             .orElseGet(startable::pin);
-    return new Reply.Screen(
+    return new PageReply.Screen(
         "runbook",
         new RunbookScreen(
             runbook,
@@ -149,8 +149,8 @@ final class StartRoutes {
             form));
   }
 
-  private Reply plan(Visit visit, String id) {
-    Words words = visit.words();
+  private PageReply plan(Visit visit, String id) {
+    PageWords words = visit.words();
     StartRequest request = typed(visit, id);
     PlanAnswer plan = runs.plan(visit.person(), request);
     ActionForm start =
@@ -159,7 +159,7 @@ final class StartRoutes {
                 visit.form())
             .primary()
             .carrying("definition", plan.definitionDigest());
-    return new Reply.Screen(
+    return new PageReply.Screen(
         "plan",
         new RunbookScreen.Plan(
             titles.of(id, words),
@@ -171,7 +171,7 @@ final class StartRoutes {
             carrying(ActionForm.of("edit", words.text("plan.edit")), visit.form())));
   }
 
-  private Reply start(Visit visit, String id) {
+  private PageReply start(Visit visit, String id) {
     StartRequest typed = typed(visit, id);
     StartRequest request = typed.confirmed(typed.target(), visit.form().get("definition"));
     PlanAnswer plan = runs.plan(visit.person(), request);
@@ -181,8 +181,8 @@ final class StartRoutes {
           RunbookError.CONFIRMATION_MISSING, Text.of("console.type-target", plan.target().name()));
     }
     StartAnswer answer = runs.start(visit.person(), request, Optional.of(visit.form().clickId()));
-    return new Reply.Moved(
-        Addresses.run(answer.id()),
+    return new PageReply.Moved(
+        PagePaths.run(answer.id()),
         visit.words().text(answer.joined() ? "plan.joined" : "plan.started"));
   }
 

@@ -16,8 +16,8 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.starter.breaker.Breakers;
 import dev.tasuki.starter.console.ConsoleOn;
+import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Reading;
-import dev.tasuki.starter.console.Reply;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.FormValues;
@@ -91,7 +91,7 @@ final class StatusRoutes {
   }
 
   /** All at once: without a worker each part waits, and the kill switch must not wait for four. */
-  private Reply page(Visit visit) {
+  private PageReply page(Visit visit) {
     Person person = visit.person();
     var switches = read(visit, () -> viewers.switches(person, switching.shown()));
     var open = read(visit, () -> viewers.breakers(person, breakers.list()));
@@ -102,7 +102,7 @@ final class StatusRoutes {
             visit,
             allowances.mayAnything(person, Verb.EXECUTE, Optional.empty()),
             targets.all().stream().map(Target::name).toList());
-    return new Reply.Screen(
+    return new PageReply.Screen(
         "status", new StatusPage(switches.join(), open.join(), held.join(), night.join(), forms));
   }
 

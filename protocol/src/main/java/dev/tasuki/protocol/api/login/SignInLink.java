@@ -1,4 +1,4 @@
-package dev.tasuki.protocol.api;
+package dev.tasuki.protocol.api.login;
 
 import java.time.Instant;
 

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Renders the templates that the build has compiled. They escape whatever they are given. */
-final class Templates {
+final class PageTemplates {
   private static final TemplateEngine ENGINE = TemplateEngine.createPrecompiled(ContentType.Html);
 
   /** They could make a name in an approval request read as another. */
   private static final Pattern MISLEADING =
       Pattern.compile("[\\p{Cc}&&[^\\n\\r\\t]]|[\\u202A-\\u202E\\u2066-\\u2069]");
 
-  private Templates() {}
+  private PageTemplates() {}
 
   static MutableHttpResponse<?> html(
       HttpStatus status, String template, Map<String, Object> parameters) {

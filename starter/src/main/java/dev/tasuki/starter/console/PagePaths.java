@@ -5,8 +5,8 @@ import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.starter.text.MarkdownText;
 
 /** Addresses that pages link to. */
-public final class Addresses {
-  private Addresses() {}
+public final class PagePaths {
+  private PagePaths() {}
 
   public static String run(String id) {
     return ConsoleLinks.runPath(id);

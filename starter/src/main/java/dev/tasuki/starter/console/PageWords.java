@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Texts, times and durations in the reader's language and time zone. Nothing is escaped. */
-public final class Words {
+public final class PageWords {
   private static final Pattern STORED_DURATION =
       Pattern.compile("PT(?=\\d)(\\d{1,6}H)?(\\d{1,2}M)?(\\d{1,2}S)?");
 
@@ -33,8 +33,8 @@ public final class Words {
   private final Messages own;
   private final Messages ofRuns;
 
-  public Words(Locale language, ZoneId zone, Instant now) {
-    this.own = Messages.of(Words.class, language);
+  public PageWords(Locale language, ZoneId zone, Instant now) {
+    this.own = Messages.of(PageWords.class, language);
     this.ofRuns = Messages.of(RunState.class, language);
     this.language = language;
     this.zone = zone;

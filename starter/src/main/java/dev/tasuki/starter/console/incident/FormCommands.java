@@ -10,8 +10,8 @@ import java.time.ZoneId;
 import java.util.Optional;
 
 /** What the forms of {@link IncidentForms} say, as commands. */
-final class IncidentOrders {
-  private IncidentOrders() {}
+final class FormCommands {
+  private FormCommands() {}
 
   static IncidentCommand command(FormValues form, ZoneId zone) {
     String text = form.get("text");
