@@ -46,7 +46,8 @@ final class ConsoleIT {
 
   @BeforeAll
   static void start() throws IOException {
-    console = ConsoleSandbox.start(folder, Locale.ENGLISH);
+    console =
+        ConsoleSandbox.start(folder, Locale.ENGLISH, Boolean.getBoolean("tasuki.kill-matrix"));
     console.sandbox().slack().close();
   }
 

@@ -52,7 +52,7 @@ final class ConsolePicturesIT {
   }
 
   private void take() throws IOException {
-    try (ConsoleSandbox console = ConsoleSandbox.start(folder, Locale.of(language));
+    try (ConsoleSandbox console = ConsoleSandbox.start(folder, Locale.of(language), true);
         Chromium chromium = Chromium.start(Chromium.needed(), 1280, 800)) {
       pages.put("inbox", "/console");
       arrange(console);

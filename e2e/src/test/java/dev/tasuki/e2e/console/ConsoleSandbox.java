@@ -46,7 +46,9 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
       """
           .formatted(Json.digestOfText(AGENT.token()));
 
-  static ConsoleSandbox start(Path folder, Locale language) throws IOException {
+  /** Without the whole library it has only node-replace, and starts sooner. */
+  static ConsoleSandbox start(Path folder, Locale language, boolean wholeLibrary)
+      throws IOException {
     Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
     Files.writeString(
         runbooks.resolve("by-hand.yaml"), ResourceText.of(Recovery.class, "by-hand.yaml"));
@@ -65,7 +67,8 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
                 language));
     try {
       String own = "runbooks: [" + Json.write(runbooks.toString()) + "]";
-      sandbox.configure(yaml -> yaml.replace("runbooks: []", own) + MORE);
+      String shipped = wholeLibrary ? "" : "shipped: [node-replace]\n";
+      sandbox.configure(yaml -> yaml.replace("runbooks: []", own) + MORE + shipped);
       sandbox.startApplications();
       return new ConsoleSandbox(sandbox);
     } catch (IOException | RuntimeException e) {
