@@ -3,7 +3,7 @@ title: Replace a node that stays NotReady
 category: node
 owner: "@platform-sre"
 summary: >-
-  Gives the node five minutes to recover. If it does not, the runbook asks for approval, cordons and drains the node,
+  Gives the node time to recover. If it does not, the runbook asks for approval, cordons and drains the node,
   has its Auto Scaling group replace the instance, and waits until a new node is Ready. Data on the node's own disks,
   such as emptyDir, is lost. Under Karpenter or Auto Mode it deletes the NodeClaim instead. A Fargate node is only
   drained, and you must replace the machine of a hybrid node yourself. For a node that still works, use node-retire. For

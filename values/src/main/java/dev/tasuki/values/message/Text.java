@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Immutable, and safe to use in workflow code.
  *
  * <pre>{@code
- * Text.of("drain.of", 3, "shop/api")   // drain.of=evicts {#0} of {1}
+ * Text.of("drain.of", 3, "shop/api")   // drain.of=pods of {1}: {#0}
  * Text.of("none", Text.of("gone", pod)) // an argument may be a Text
  * Text.literal(step.message())          // written by an author or another system
  * Text.join("; ", effects)

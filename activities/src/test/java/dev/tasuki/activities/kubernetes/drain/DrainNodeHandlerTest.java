@@ -398,7 +398,7 @@ class DrainNodeHandlerTest {
             "shop/bare is lost for good: nothing makes it again",
             "the local data of shop/cache is lost for good",
             "shop/db-0 waits: budget db allows no disruption now",
-            "evicts 5 of shop ReplicaSet/api");
+            "pods of shop ReplicaSet/api: 5");
     assertThat(cluster.requests()).allMatch(request -> request.method().equals("GET"));
   }
 
