@@ -38,8 +38,7 @@ final class Symptoms {
   static Output ofPods(List<FlatPod> pods) {
     List<Symptom> found =
         Stream.of(
-                oneOrNone(
-                    pods, pod -> pod.waiting().equals("CrashLoopBackOff"), Symptoms::crashing),
+                oneOrNone(pods, Symptoms::loops, Symptoms::crashing),
                 oneOrNone(pods, pod -> PULL_FAILURES.contains(pod.waiting()), Symptoms::notPulled),
                 oneOrNone(
                     pods,
@@ -67,6 +66,15 @@ final class Symptoms {
         failed,
         pod -> pod.head().owner().startsWith(JOB) && pod.head().created().isAfter(since),
         Symptoms::jobFailed);
+  }
+
+  /** Between its back-offs, a container runs or has just ended. */
+  private static boolean loops(FlatPod pod) {
+    return pod.waiting().equals("CrashLoopBackOff")
+        || (pod.phase().equals("Running")
+            && !pod.ready()
+            && pod.waiting().isEmpty()
+            && pod.restarts() > 1);
   }
 
   private static Symptom crashing(List<FlatPod> pods) {

@@ -27,7 +27,14 @@ final class FlatPods {
     PodSpec spec = Objects.requireNonNullElseGet(pod.getSpec(), PodSpec::new);
     PodStatus status = Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
     List<ContainerStatus> containers = status.getContainerStatuses();
-    Optional<ContainerStateTerminated> ended = lastEnded(containers);
+    // While an init container fails, the others only say "PodInitializing".
+    List<ContainerStatus> inOrder =
+        Stream.concat(
+                status.getInitContainerStatuses().stream()
+                    .filter(one -> !waiting(List.of(one)).isEmpty()),
+                containers.stream())
+            .toList();
+    Optional<ContainerStateTerminated> ended = lastEnded(inOrder);
     return new FlatPod(
         head,
         PodFields.ready(pod),
@@ -36,7 +43,7 @@ final class FlatPods {
         containers.stream().mapToLong(one -> FlatFields.number(one.getRestartCount())).sum(),
         FlatFields.text(status.getReason(), 128),
         FlatFields.text(status.getMessage(), FlatFields.TEXT),
-        waiting(containers),
+        waiting(inOrder),
         ended.map(one -> FlatFields.text(one.getReason(), 128)).orElse(""),
         FlatFields.moment(ended.map(ContainerStateTerminated::getFinishedAt).orElse("")),
         FlatFields.text(spec.getServiceAccountName(), FlatFields.NAME),

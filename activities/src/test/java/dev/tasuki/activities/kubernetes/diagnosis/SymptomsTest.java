@@ -3,6 +3,7 @@ package dev.tasuki.activities.kubernetes.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.kubernetes.access.Recordings;
 import dev.tasuki.activities.kubernetes.view.FlatObjects;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.FindSymptoms;
@@ -42,12 +43,8 @@ final class SymptomsTest {
                 .formatted(name, node, status));
   }
 
-  private static FlatPod waiting(String name, String reason, String ended) {
-    return pod(
-        name,
-        "n1",
-        "{ phase: Pending, containerStatuses: [{ state: { waiting: { reason: %s } }, lastState: { terminated: { reason: %s } } }] }"
-            .formatted(reason, ended));
+  private static FlatPod recorded(String name, String status) {
+    return pod(name, "n1", Recordings.status("pod/" + status).toString());
   }
 
   private static FlatPod failed(String kind, String owner, String created) {
@@ -92,20 +89,21 @@ final class SymptomsTest {
         Symptoms.ofPods(
             List.of(
                 pod("fine", "n1", READY),
-                waiting("web-1", "CrashLoopBackOff", "Error"),
-                waiting("web-2", "CrashLoopBackOff", "Error"),
-                waiting("api-1", "ErrImagePull", "Error"),
-                waiting("api-2", "ImagePullBackOff", "Error"),
+                recorded("web-1", "crash-loop"),
+                recorded("web-2", "crash-loop-exited"),
+                recorded("web-3", "init-crash-loop"),
+                recorded("api-1", "image-pull-error"),
+                recorded("api-2", "image-pull-back-off"),
                 pod("mail-1", "", "{ phase: Pending }")));
 
     assertThat(found.symptoms())
         .containsExactly(
             new Symptom(
                 FindSymptoms.Kind.CRASH_LOOP,
-                2,
+                3,
                 "shop",
                 "web-1",
-                "Pod CrashLoopBackOff 2 (shop/web-1)"),
+                "Pod CrashLoopBackOff 3 (shop/web-1)"),
             new Symptom(
                 FindSymptoms.Kind.IMAGE_PULL,
                 2,
@@ -117,8 +115,7 @@ final class SymptomsTest {
 
   @Test
   void aCrashLoopAfterAKillIsOutOfMemory() {
-    assertThat(
-            Symptoms.ofPods(List.of(waiting("web-1", "CrashLoopBackOff", "OOMKilled"))).symptoms())
+    assertThat(Symptoms.ofPods(List.of(recorded("web-1", "oom-killed"))).symptoms())
         .extracting(Symptom::kind)
         .containsExactly(FindSymptoms.Kind.OUT_OF_MEMORY);
   }
