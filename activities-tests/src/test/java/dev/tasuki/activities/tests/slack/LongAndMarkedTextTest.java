@@ -48,7 +48,7 @@ class LongAndMarkedTextTest {
     try (SlackFixture fixture = new SlackFixture()) {
       var posted = fixture.announce(Views.running(now, "短い"), new TreeMap<>());
       String words = "障".repeat(1_000);
-      RunView view = Views.view(now, words, RunState.DONE, StepState.DONE, List.of());
+      RunView view = Views.view(now, "害".repeat(1_000), RunState.DONE, StepState.DONE, List.of());
       view = Views.replacing(view, "Replace a node", words);
       view = Views.replacing(view, "\"reason\":\"\"", "\"reason\":\"" + words + "\"");
       view = Views.replacing(view, "asks for approval", words);
