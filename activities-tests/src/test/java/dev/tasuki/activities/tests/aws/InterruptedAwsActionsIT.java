@@ -10,6 +10,7 @@ import dev.tasuki.activities.tests.aws.InterruptedStep.Mishap;
 import dev.tasuki.activities.tests.aws.InterruptedStep.SentCall;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.Look;
+import dev.tasuki.catalogue.aws.procedure.UpdateAddon;
 import dev.tasuki.catalogue.aws.state.ComposedRead;
 import dev.tasuki.values.message.Sentences;
 import java.io.IOException;
@@ -104,6 +105,15 @@ class InterruptedAwsActionsIT {
         }
       }
     }
+  }
+
+  @Test
+  void anAddOnIsUpdatedUnderTheApprovalOfAnEarlierRelease() {
+    InterruptedStep step = account.begin(ActionRow.named("add-on"));
+    step.input.putAll(Map.of("addon", "vpc-cni", "from", "v1.19.6", "version", "v1.20.1"));
+    step.approveWithout(UpdateAddon.ROLE);
+
+    assertThat(step.act().changed()).isTrue();
   }
 
   private static List<SentCall> undisturbed(ActionRow row) {

@@ -101,10 +101,16 @@ final class InterruptedStep implements Attempt, AwsCalls, InstantSource {
 
   Look approve() {
     Look look = look(handler);
-    approved = Optional.of(Json.tree(look.facts()));
+    approved = Optional.of(new TreeMap<>(Json.tree(look.facts())));
     noted = fenced;
     sent.clear();
     return look;
+  }
+
+  /** As a run approves whose pinned contract does not name this fact. */
+  void approveWithout(String fact) {
+    assertThat(approve().facts()).containsKey(fact);
+    approved.orElseThrow().remove(fact);
   }
 
   private <I extends Record> Look look(ActionHandler<I, ?> typed) {

@@ -14,7 +14,7 @@ import java.time.Duration;
 
 /** {@code aws.eks.update-addon}: {@code TARGET_INVALID} if it has neither of the two versions. */
 public final class UpdateAddon {
-  /** The IAM role that the update passes on; absent if the add-on has none. */
+  /** The IAM role that the update passes on; empty if the add-on has none. */
   public static final String ROLE = "role";
 
   public static final ActionContract<Input, UpdateCluster.Output> CONTRACT =

@@ -57,6 +57,9 @@ public final class UpdateAddonHandler extends AwsHandler<Input, Output> {
     if (input.overwrite()) {
       effects.add(Text.of("eks.addon.overwrites"));
     }
+    // The approvals of a run that an earlier release began never hold the role.
+    boolean roleIsFact =
+        step.call().approvedFacts().map(facts -> facts.containsKey(UpdateAddon.ROLE)).orElse(true);
     return new EksUpdate(
             step,
             input.addon(),
@@ -67,7 +70,7 @@ public final class UpdateAddonHandler extends AwsHandler<Input, Output> {
             input.version())
         .by(
             update,
-            role.isEmpty() ? Map.of() : Map.of(UpdateAddon.ROLE, role),
+            roleIsFact ? Map.of(UpdateAddon.ROLE, role) : Map.of(),
             effects,
             input.within());
   }
