@@ -126,7 +126,8 @@ public record Device(Page page) {
     }
   }
 
-  private void await(String what, String expression) {
+  /** Waits until this expression is true of the page. */
+  public void await(String what, String expression) {
     if (!Await.until(PATIENCE, () -> holdsUnlessLoading(expression))) {
       throw new AssertionError("the page never " + what + "; it shows:\n" + page.text());
     }

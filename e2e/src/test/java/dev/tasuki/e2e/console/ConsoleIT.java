@@ -94,7 +94,8 @@ final class ConsoleIT {
       desk.home("en", "UTC");
       Recovery recovery = Recovery.ofSomeNode(console.sandbox());
       String run = console.alert(recovery, "firing", MARKUP);
-      desk.open(new ShownLinks(console.sandbox()).of(recovery.awaitQuestion(run)));
+      ConsoleSandbox.openLink(
+          desk, new ShownLinks(console.sandbox()).of(recovery.awaitQuestion(run)));
       desk.leave(desk::enter);
       desk.awaitText("#finding", MARKUP);
       assertThat(desk.holds("document.querySelector('main :is(img, script, [href*=evil])')"))

@@ -86,8 +86,18 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
   }
 
   void signIn(Device device, String member) {
-    device.open(link(member));
+    openLink(device, link(member));
     device.follow("form button");
+  }
+
+  /** After it has loaded, the page reloads in the reader's time zone and then takes the focus. */
+  static void openLink(Device device, String link) {
+    device.open(link);
+    device.await(
+        "is ready to sign in",
+        """
+        document.querySelector('script')?.dataset.zone === Intl.DateTimeFormat().resolvedOptions().timeZone
+          && document.readyState === 'complete' && document.activeElement?.autofocus""");
   }
 
   /** Sends the alert of a node as Alertmanager does; the id of its run. */
