@@ -48,7 +48,7 @@ final class OpenRunLists {
   private static final String ASKED = "Set item-";
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-  /** After this, the inbox has nothing left of what it read for an earlier reader. */
+  /** After this, the inbox has only the listing that the starter renews by itself. */
   private static final Duration FORGOTTEN = Duration.ofSeconds(31);
 
   private static final int AT_ONCE = 8;

@@ -4,7 +4,7 @@ import io.micronaut.context.annotation.Requires;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
-/** Marks routes that exist only while {@code tasuki.yml} has the console switched on. */
+/** Marks beans that exist only while {@code tasuki.yml} has the console switched on. */
 @Retention(RetentionPolicy.RUNTIME)
 @Requires(property = ConsoleOn.PROPERTY, value = "true")
 public @interface ConsoleOn {

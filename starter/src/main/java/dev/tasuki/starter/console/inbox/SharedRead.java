@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -40,6 +41,14 @@ final class SharedRead<T> {
         .map(CompletableFuture::completedFuture)
         .or(() -> latest)
         .orElseThrow();
+  }
+
+  /** As {@link #get}, but an answer younger than {@code spare} stands in for one that is slow. */
+  CompletableFuture<T> getWithin(Duration patience, Duration spare) {
+    CompletableFuture<T> answer = get().copy();
+    return youngerThan(spare, nanos.getAsLong())
+        .map(old -> answer.completeOnTimeout(old, patience.toMillis(), TimeUnit.MILLISECONDS))
+        .orElse(answer);
   }
 
   private Optional<T> youngerThan(Duration age, long now) {

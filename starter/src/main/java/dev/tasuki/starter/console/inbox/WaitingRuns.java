@@ -7,10 +7,12 @@ import dev.tasuki.incidents.model.RestrictedIds;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.RunIndex;
 import dev.tasuki.workflows.run.memo.Waiting;
+import io.micronaut.scheduling.annotation.Scheduled;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,12 +33,16 @@ import org.slf4j.LoggerFactory;
 
 /** The runs that wait for users, as Temporal's visibility lists them, and the views of a few. */
 @Singleton
+@ConsoleOn
 public final class WaitingRuns {
   private static final Logger LOG = LoggerFactory.getLogger(WaitingRuns.class);
   private static final Executor BACKGROUND = Thread::startVirtualThread;
 
-  /** A row whose view takes longer is shown without it, and gets it with the next update. */
-  private static final Duration PATIENCE = Duration.ofMillis(120);
+  /** A listing or a row's view that takes longer comes with the page's next update. */
+  private static final Duration PATIENCE = Duration.ofMillis(100);
+
+  /** How old a listing may be that is shown until then. */
+  private static final Duration SPARE = Duration.ofSeconds(45);
 
   private final TemporalRuns temporal;
   private final SharedRead<Listing> listing;
@@ -86,9 +92,22 @@ public final class WaitingRuns {
     views.invalidate(run);
   }
 
+  /** A thousand runs take Temporal longer to list than the first reader should wait. */
+  @Scheduled(initialDelay = "30s", fixedDelay = "30s")
+  void renew() {
+    var _ =
+        listing
+            .get()
+            .exceptionally(
+                failure -> {
+                  LOG.debug("the inbox is not renewed; a reader will get the failure", failure);
+                  return null;
+                });
+  }
+
   Listing all() {
     try {
-      return listing.get().join();
+      return listing.getWithin(PATIENCE, SPARE).join();
     } catch (CompletionException e) {
       Throwables.throwIfUnchecked(Objects.requireNonNullElse(e.getCause(), e));
       throw e;
