@@ -7,16 +7,40 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.FactChange;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Compares what an approval rests on with what is there now. */
-final class ApprovedFacts {
-  private static final int SHOWN = 80;
+public final class ApprovedFacts {
+  private static final int SHOWN = 200;
 
   private ApprovedFacts() {}
+
+  /**
+   * An own action that overrides {@link PreparingHandler#act} may leave the comparison out, so its
+   * preview is compared before its first attempt.
+   */
+  public static <I extends Record> void checkBeforeOverriddenAct(
+      ActionHandler<I, ?> handler, I input, Attempt attempt) {
+    ActionCall call = attempt.call();
+    if (call.approvedFacts().isPresent()
+        && call.attempt() == 1
+        && handler instanceof PreparingHandler<I, ?> preparing
+        && overridesAct(handler)) {
+      check(preparing.facts(input, attempt), call, handler.look(input, attempt).facts());
+    }
+  }
+
+  private static boolean overridesAct(ActionHandler<?, ?> handler) {
+    return Arrays.stream(handler.getClass().getMethods())
+        .anyMatch(
+            method ->
+                method.getName().equals("act")
+                    && method.getDeclaringClass() != PreparingHandler.class);
+  }
 
   /**
    * Refuses to go on where a fact differs; a call that nobody had to approve goes on.

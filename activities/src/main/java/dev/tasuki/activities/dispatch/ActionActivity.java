@@ -3,6 +3,7 @@ package dev.tasuki.activities.dispatch;
 import dev.tasuki.activities.trust.Caller;
 import dev.tasuki.activities.trust.Credentials;
 import dev.tasuki.activity.ActionHandler;
+import dev.tasuki.activity.ApprovedFacts;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.attempt.ActionAnswer;
@@ -337,6 +338,7 @@ public final class ActionActivity implements DynamicActivity {
           RunbookError.NOT_ALLOWED,
           Text.of("call.read-only", handler.contract().name(), call.mode().word()));
     }
+    ApprovedFacts.checkBeforeOverriddenAct(handler, input, attempt);
     Outcome<O> outcome = handler.act(input, attempt);
     ActionAnswer answer = new ActionAnswer(Json.tree(outcome.output()), outcome.changed());
     return answers.reduced(answer, facts, call);

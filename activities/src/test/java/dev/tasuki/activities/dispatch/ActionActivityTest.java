@@ -2,12 +2,17 @@ package dev.tasuki.activities.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode;
+import dev.tasuki.catalogue.kubernetes.node.CordonNode.Input;
+import dev.tasuki.catalogue.kubernetes.node.CordonNode.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActivityNames;
@@ -21,6 +26,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -70,19 +76,35 @@ class ActionActivityTest {
   private final RecordingHandler handler = new RecordingHandler();
   private final RecordingCredentials credentials = new RecordingCredentials();
 
-  @AutoClose
-  private final ThroughTemporal temporal =
-      new ThroughTemporal(
-          new ActionActivity(
-              new HandlerList(List.of(handler), Set.of("slack.post")),
-              List.of(new Echo()),
-              credentials,
-              _ -> {},
-              List.of(),
-              Optional.empty(),
-              Optional.empty(),
-              Journal.NONE),
-          sending);
+  @AutoClose private final ThroughTemporal temporal = with(handler);
+
+  private ThroughTemporal with(PreparingHandler<Input, Output> cordons) {
+    return new ThroughTemporal(
+        new ActionActivity(
+            new HandlerList(List.of(cordons), Set.of("slack.post")),
+            List.of(new Echo()),
+            credentials,
+            _ -> {},
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Journal.NONE),
+        sending);
+  }
+
+  /** An own action that sends without the comparison that its interface would make. */
+  private final class OverridesAct implements PreparingHandler<Input, Output> {
+    @Override
+    public Prepared<Output> prepare(Input input, Attempt attempt) {
+      return handler.prepare(input, attempt);
+    }
+
+    @Override
+    public Outcome<Output> act(Input input, Attempt attempt) {
+      handler.acted++;
+      return new Outcome<>(new Output(true, "u", input.node()), true);
+    }
+  }
 
   private void refused(ActionCall call, RunbookError error) {
     assertThat(temporal.failureOf("kubernetes.cordon", call).code()).isEqualTo(error.id());
@@ -185,6 +207,21 @@ class ActionActivityTest {
     refused(approved, RunbookError.APPROVAL_STALE);
     handler.uid = "u";
     assertThat(temporal.call("kubernetes.cordon", approved, ActionAnswer.class).changed()).isTrue();
+  }
+
+  @Test
+  void anOwnActionThatOverridesActIsComparedWithItsApprovalAllTheSame() {
+    ActionCall approved =
+        Calls.approved(Calls.of("node", "n1"), new TreeMap<>(Map.of(CordonNode.NODE_UID, "u")));
+    try (ThroughTemporal own = with(new OverridesAct())) {
+      handler.uid = "another";
+      assertThat(own.failureOf("kubernetes.cordon", approved).code())
+          .isEqualTo(RunbookError.APPROVAL_STALE.id());
+      assertThat(handler.acted).isZero();
+
+      handler.uid = "u";
+      assertThat(own.call("kubernetes.cordon", approved, ActionAnswer.class).changed()).isTrue();
+    }
   }
 
   @Test

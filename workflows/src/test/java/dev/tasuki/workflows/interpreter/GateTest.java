@@ -89,17 +89,18 @@ final class GateTest {
     World world =
         gatedDrain()
             .seesUid("drain", "u1")
+            .refuses("drain", RunbookError.APPROVAL_STALE, "uid: was u1, is u2")
             .seesUid("drain", "u2")
             .go()
             .approve(World.HANAKO)
-            .hasRan("cordon")
             .askedAt("act", 2);
+    assertThat(world.view().changes()).extracting(RunView.Change::path).containsExactly("cordon");
     assertThat(world.view().questions().getFirst().differences())
-        .containsExactly("drain uid: was \"u1\", is \"u2\"");
+        .containsExactly("uid: was u1, is u2");
     assertThat(world.view().questions().getFirst().steps())
         .extracting(RunView.PlannedStep::path)
         .containsExactly("drain");
-    world.seesUid("drain", "u2").approve(World.TARO);
+    world.approve(World.TARO).ended(RunState.DONE);
   }
 
   @Test
@@ -204,8 +205,8 @@ final class GateTest {
 
   @Test
   void aDecisionAboutAnOlderQuestionIsRefusedWithTheDifference() {
-    World world = gatedDrain().seesUid("drain", "u1").seesUid("drain", "u2").seesUid("drain", "u2");
-    world.go();
+    World world = gatedDrain().seesUid("drain", "u1").seesUid("drain", "u2");
+    world.refuses("drain", RunbookError.APPROVAL_STALE, "it is another node").go();
     DecisionRecord old = world.decision(World.TARO, Verdict.APPROVE);
     world.approve(World.HANAKO).askedAt("act", 2);
     world.refused(old, RunbookError.QUESTION_CHANGED);

@@ -219,7 +219,6 @@ final class LostAttemptTest {
         World.of(gated(action("replace", "replace")))
             .fails("replace", RunbookError.TARGET_CONFLICT)
             .seesUid("replace", "u1")
-            .seesUid("replace", "u1")
             .seesUid("replace", "u2")
             .go()
             .approve(World.HANAKO)

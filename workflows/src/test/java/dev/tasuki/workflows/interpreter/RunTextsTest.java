@@ -76,7 +76,7 @@ final class RunTextsTest {
             World.of(gatedGroup("act", action("drain", "drain")))
                 .seesUid("drain", approved)
                 .seesUid("drain", "u2")
-                .go()
+                .goBy(6)
                 .approve(World.HANAKO));
     assertThat(terminal(view)).contains("drain uid: 承認時は \"" + approved + "\"、現在は \"u2\"");
     assertThat(RunMarkdown.of(new RunExcerpt(view, 0, 0, false), JAPANESE, TOKYO))

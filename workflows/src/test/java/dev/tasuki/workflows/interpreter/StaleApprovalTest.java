@@ -12,6 +12,7 @@ import dev.tasuki.attempt.ProbeAnswer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.workflows.interpreter.protocol.CallKind;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,9 @@ import org.junit.jupiter.api.Test;
 final class StaleApprovalTest {
   private static final String SAID =
       "drain did not act, since it is not as it was approved: uid: was \"u1\", is \"u2\"";
+
+  /** The last rules under which every change is previewed again after its approval. */
+  private static final int PREVIEWS_TWICE = 6;
 
   private static World gatedDrain() {
     return World.of(gated(action("drain", "drain")));
@@ -43,15 +47,51 @@ final class StaleApprovalTest {
     assertThat(covers(call.approval().orElseThrow(), step)).isTrue();
   }
 
+  private static long previews(World world) {
+    return world.made.stream().filter(call -> call.kind() == CallKind.LOOK).count();
+  }
+
   @Test
-  void whatTheLookBeforeTheFirstAttemptFindsIsAskedAgainAndNeverRuns() {
+  void anApprovedChangeIsPreviewedOnceAndItsHandlerGetsTheApprovedFacts() {
+    World world =
+        gatedDrain()
+            .seesLost("drain", "shop/a")
+            .go()
+            .approve(World.HANAKO)
+            .hasRan("drain")
+            .ended(RunState.DONE);
+
+    assertThat(previews(world)).isOne();
+    assertThat(world.lastCall("drain").attempt()).isOne();
+    assertThat(world.lastCall("drain").approvedFacts().orElseThrow())
+        .containsEntry("lost", List.of("shop/a"));
+    covered(world, "drain");
+  }
+
+  @Test
+  void aChangeThatItsHandlerRefusesAsStaleIsNeitherAChangeNorAnAttempt() {
+    World world =
+        gatedDrain()
+            .refuses("drain", RunbookError.APPROVAL_STALE, SAID)
+            .go()
+            .approve(World.HANAKO)
+            .askedAt("drain", 2);
+    assertThat(world.view().changes()).isEmpty();
+
+    world.approve(World.HANAKO).ended(RunState.DONE);
+    assertThat(world.view().steps().getFirst().attempts()).isOne();
+    assertThat(world.lastCall("drain").attempt()).as("so that all facts are compared").isOne();
+  }
+
+  @Test
+  void whatTheSecondPreviewOfAnOlderRunFindsIsAskedAgainAndNeverRuns() {
     World world =
         gatedDrain()
             .seesUid("drain", "u1")
             .seesUid("drain", "u2")
             .seesUid("drain", "u2")
             .seesUid("drain", "u2")
-            .go()
+            .goBy(PREVIEWS_TWICE)
             .approve(World.HANAKO)
             .askedAt("drain", 2)
             .hasRan();
@@ -67,8 +107,6 @@ final class StaleApprovalTest {
     World world =
         gatedDrain()
             .seesUid("drain", "u1")
-            .seesUid("drain", "u1")
-            .seesUid("drain", "u2")
             .seesUid("drain", "u2")
             .fails("drain", RunbookError.APPROVAL_STALE, SAID)
             .go()
@@ -108,15 +146,14 @@ final class StaleApprovalTest {
   }
 
   @Test
-  void silenceAfterADifferenceRunsNothing() {
+  void silenceAfterADifferenceRunsNothingMore() {
     gatedDrain()
-        .seesUid("drain", "u1")
-        .seesUid("drain", "u2")
+        .refuses("drain", RunbookError.APPROVAL_STALE, SAID)
         .go()
         .approve(World.HANAKO)
         .pass(Duration.ofHours(3))
         .heldAt("drain", "retry", "undo", "abort")
-        .hasRan();
+        .hasRan("drain");
   }
 
   @Test
@@ -125,7 +162,7 @@ final class StaleApprovalTest {
         gatedDrain()
             .seesLost("drain", "shop/a")
             .seesLost("drain", "shop/a", "shop/b")
-            .go()
+            .goBy(PREVIEWS_TWICE)
             .approve(World.HANAKO)
             .hasRan()
             .askedAt("drain", 2);
@@ -140,7 +177,7 @@ final class StaleApprovalTest {
         gatedDrain()
             .seesLost("drain", "shop/a", "shop/b")
             .seesLost("drain", "shop/b")
-            .go()
+            .goBy(PREVIEWS_TWICE)
             .approve(World.HANAKO)
             .hasRan("drain")
             .ended(RunState.DONE);
@@ -155,7 +192,7 @@ final class StaleApprovalTest {
     gatedDrain()
         .seesUid("drain", "u1")
         .seesUid("drain", "u1")
-        .go()
+        .goBy(PREVIEWS_TWICE)
         .approve(World.HANAKO)
         .hasRan("drain")
         .ended(RunState.DONE);

@@ -27,7 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Leads an action step to its next attempt: inputs, second preview, guards, time and locks. */
+/** Leads an action step to its next attempt: inputs, approval, guards, time and locks. */
 final class Actions {
   private final Run run;
   private final Gatekeeper gates;
@@ -48,7 +48,7 @@ final class Actions {
     this.together = new ReadsTogether(run);
   }
 
-  /** Inputs, and for a change under a gate a second preview; then the first attempt. */
+  /** Inputs, and for a change under a gate its approval; then the first attempt. */
   void enter(Node node) {
     StepMemory step = run.step(node);
     run.begin(node);
@@ -59,11 +59,7 @@ final class Actions {
         if (outOfTime(node)) {
           return;
         }
-        if (node.gatekeeper().isPresent()) {
-          if (gates.confirmInputs(node)) {
-            step.look(run.calls.look(Purpose.LOOK, node.path, node, step.input));
-            step.say(Text.of("looks-whether-all"));
-          }
+        if (node.gatekeeper().isPresent() && !approved(node, step)) {
           return;
         }
       }
@@ -72,6 +68,30 @@ final class Actions {
       return;
     }
     start(node);
+  }
+
+  /** Whether it may begin now; if not, approvers are asked or it is previewed. */
+  private boolean approved(Node node, StepMemory step) {
+    if (!gates.confirmInputs(node)) {
+      return false;
+    }
+    if (handlerCompares(node, step) && gates.useApprovedFacts(node)) {
+      return true;
+    }
+    step.look(run.calls.look(Purpose.LOOK, node.path, node, step.input));
+    step.say(Text.of("looks-whether-all"));
+    return false;
+  }
+
+  /**
+   * In a first attempt, a handler compares all approved facts directly before it sends. In a later
+   * one it allows for what an earlier one did, and a person's task has no handler.
+   */
+  private boolean handlerCompares(Node node, StepMemory step) {
+    return run.memory.follows(RuleChange.APPROVED_CHANGE_IS_PREVIEWED_ONCE)
+        && !node.task()
+        && step.attempt == 0
+        && !step.unknown;
   }
 
   /** The first attempt, behind its guards. */

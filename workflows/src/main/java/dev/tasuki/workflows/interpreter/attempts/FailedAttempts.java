@@ -113,8 +113,12 @@ final class FailedAttempts {
     if (failure.code() == RunbookError.APPROVAL_STALE && !node.aside() && (blind || !doubt)) {
       Optional<Node> gate = node.gatekeeper();
       if (gate.isPresent()) {
+        if (untouched && run.memory.follows(RuleChange.APPROVED_CHANGE_IS_PREVIEWED_ONCE)) {
+          step.turnAway();
+          step.failure = Optional.empty();
+        }
         step.newGroup();
-        gates.ask(gate.get(), node, List.of(Run.cut(failure.message(), 300)));
+        gates.ask(gate.get(), node, List.of(failure.message()));
         return;
       }
     }

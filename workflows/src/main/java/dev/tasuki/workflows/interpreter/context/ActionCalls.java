@@ -107,8 +107,8 @@ public final class ActionCalls {
   }
 
   /**
-   * The approval that a change runs under: that of its own last preview, and for what stands aside
-   * that of the step, or the group, that it belongs to.
+   * The approval that a change runs under: its own, and for what stands aside that of the step, or
+   * the group, that it belongs to.
    */
   private Optional<GateProof> approval(Node node) {
     List<Node> of = node.aside() ? node.outwards() : List.of(node);

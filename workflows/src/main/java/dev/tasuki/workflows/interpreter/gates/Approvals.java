@@ -174,16 +174,12 @@ final class Approvals {
     return differences;
   }
 
-  /**
-   * The facts that a step runs on: those that were approved, of which some may be gone; where its
-   * inputs were not known when approvers were asked, those of its own preview.
-   */
-  SortedMap<String, Object> factsOf(Node gateNode, Node node, Look look) {
+  /** Absent where the step's inputs were not known when approvers were asked. */
+  Optional<SortedMap<String, Object>> approvedFacts(Node gateNode, Node node) {
     return run.gate(gateNode)
         .part(node.path)
         .filter(GateMemory.Part::looked)
-        .map(GateMemory.Part::facts)
-        .orElseGet(() -> approvalFacts(node, look));
+        .map(GateMemory.Part::facts);
   }
 
   /** Whether the last decision is older than it may be for a first attempt. */

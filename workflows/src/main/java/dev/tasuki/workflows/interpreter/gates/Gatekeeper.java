@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /** Asks approvers, counts what they say, and sees that what runs is what they approved. */
 public final class Gatekeeper {
@@ -129,9 +130,26 @@ public final class Gatekeeper {
       ask(gate, node, differences);
       return false;
     }
-    step.facts = Optional.of(approvals.factsOf(gate, node, look));
-    step.approval = Optional.of(new StepMemory.Approval(gate.path, run.gate(gate).revision));
+    runOn(node, approvals.approvedFacts(gate, node).orElse(approvals.approvalFacts(node, look)));
     return true;
+  }
+
+  /**
+   * The step runs on the facts that approvers saw, for its handler to compare.
+   *
+   * @return false where they saw none, since its inputs were not known yet
+   */
+  public boolean useApprovedFacts(Node node) {
+    var facts = approvals.approvedFacts(node.gatekeeper().orElseThrow(), node);
+    facts.ifPresent(seen -> runOn(node, seen));
+    return facts.isPresent();
+  }
+
+  private void runOn(Node node, SortedMap<String, Object> facts) {
+    Node gate = node.gatekeeper().orElseThrow();
+    StepMemory step = run.step(node);
+    step.facts = Optional.of(facts);
+    step.approval = Optional.of(new StepMemory.Approval(gate.path, run.gate(gate).revision));
   }
 
   /**

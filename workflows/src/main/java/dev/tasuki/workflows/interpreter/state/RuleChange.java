@@ -43,7 +43,9 @@ public enum RuleChange {
   /** An {@code until} shows what it read at each try, and each change of that is announced. */
   WAITS_SAY_WHAT_THEY_SEE(7),
   /** The id of a child run is shortened to what Temporal can store. */
-  CHILD_IDS_FIT(7);
+  CHILD_IDS_FIT(7),
+  /** Before, an approved change was previewed again, although its handler compares the facts. */
+  APPROVED_CHANGE_IS_PREVIEWED_ONCE(7);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

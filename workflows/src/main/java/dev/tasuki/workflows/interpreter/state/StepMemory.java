@@ -88,10 +88,7 @@ public final class StepMemory {
   public Optional<SortedMap<String, Object>> facts = Optional.empty();
   public Optional<SortedMap<String, Object>> hint = Optional.empty();
 
-  /**
-   * What its attempts run under, since its last preview; an approval request that is asked anew
-   * leaves it.
-   */
+  /** What its attempts run under; an approval request that is asked anew leaves it. */
   public Optional<Approval> approval = Optional.empty();
 
   /** Orders by which inputs differ from what the runbook says, the latest last. */

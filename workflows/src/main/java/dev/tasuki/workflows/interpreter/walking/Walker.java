@@ -193,9 +193,7 @@ public final class Walker implements Walk {
         && (node.gate().isPresent() || run.tree.lasts(node) || node.step instanceof Step.Ask);
   }
 
-  /**
-   * What goes on after an approval; an action has its guards read later, after its second preview.
-   */
+  /** What goes on after an approval; an action has its guards read once it is entered. */
   private void atGate(Node node) {
     if (node.gatekeeper().filter(g -> run.gate(g).state == GateMemory.State.PASSED).isEmpty()) {
       return;
