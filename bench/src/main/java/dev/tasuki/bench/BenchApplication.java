@@ -5,6 +5,7 @@ import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.workflows.run.RunbookWorkflow;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,9 +13,9 @@ import java.util.stream.Stream;
 
 /**
  * Measures, and writes Markdown: {@code bench/run [all|compare|parked|growth|server|cluster|alert]
- * [rounds] [runs]}, {@code bench/run diagnosis [rounds]}, {@code bench/run lists [rounds] [runs]},
- * {@code bench/run journal|journal-waits ROUNDS RUNS FOLDER [TEMPORAL]}, or {@code bench/run year
- * RUNS FOLDER}.
+ * [rounds] [runs]}, {@code bench/run diagnosis|commands [rounds]}, {@code bench/run lists|scale
+ * [rounds] [runs]}, {@code bench/run journal|journal-waits ROUNDS RUNS FOLDER [TEMPORAL]}, or
+ * {@code bench/run year RUNS FOLDER}.
  */
 public final class BenchApplication {
 
@@ -27,6 +28,9 @@ public final class BenchApplication {
 
   private static final int PARKED = 2_000;
   private static final int OPEN = 1_000;
+  private static final int TEN_TIMES = 10_000;
+  private static final Instant YEAR = Instant.parse("2026-01-01T00:00:00Z");
+  private static final Path HOME = Path.of(System.getProperty("tasuki.home", "."));
 
   private BenchApplication() {}
 
@@ -35,7 +39,8 @@ public final class BenchApplication {
     Locale.setDefault(Locale.ROOT);
     String what = arguments.length > 0 ? arguments[0] : "all";
     if (what.equals("year")) {
-      System.out.println(JournalYear.write(Integer.parseInt(arguments[1]), Path.of(arguments[2])));
+      System.out.println(
+          JournalYear.write(Integer.parseInt(arguments[1]), Path.of(arguments[2]), YEAR));
       return;
     }
     int rounds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 3;
@@ -48,6 +53,8 @@ public final class BenchApplication {
       case "growth" -> growth();
       case "server", "cluster", "alert", "diagnosis" -> onRealParts(List.of(what), rounds, runs);
       case "lists" -> lists(rounds, arguments.length > 2 ? runs : OPEN);
+      case "scale" -> scale(rounds, arguments.length > 2 ? runs : TEN_TIMES);
+      case "commands" -> commands(rounds * 3);
       case "journal" ->
           System.out.println(
               JournalCost.table(
@@ -64,7 +71,7 @@ public final class BenchApplication {
       }
       default ->
           throw new IllegalArgumentException(
-              "\"%s\" is no measurement; expected all, compare, parked, growth, server, cluster, alert, diagnosis, lists, journal, journal-waits or year"
+              "\"%s\" is no measurement; expected all, compare, parked, growth, server, cluster, alert, diagnosis, commands, lists, scale, journal, journal-waits or year"
                   .formatted(what));
     }
   }
@@ -108,9 +115,20 @@ public final class BenchApplication {
     }
   }
 
+  private static void scale(int rounds, int runs) throws IOException, InterruptedException {
+    try (Sandbox sandbox = Sandbox.prepare(sandboxOptions())) {
+      Scale.print(HOME, sandbox, rounds, List.of(Math.ceilDiv(runs, 10), runs), System.out);
+    }
+  }
+
+  private static void commands(int rounds) throws IOException, InterruptedException {
+    try (Sandbox sandbox = Sandbox.prepare(sandboxOptions())) {
+      Commands.print(HOME, sandbox, rounds, System.out);
+    }
+  }
+
   private static SandboxOptions sandboxOptions() {
-    Path home = Path.of(System.getProperty("tasuki.home", "."));
-    return SandboxOptions.quiet(home, home.resolve("bench/target/sandbox"));
+    return SandboxOptions.quiet(HOME, HOME.resolve("bench/target/sandbox"));
   }
 
   private static void onRealParts(List<String> parts, int rounds, int runs)

@@ -24,9 +24,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Stands between a program and Temporal, and notes the calls that pass. */
@@ -53,6 +55,7 @@ final class CountingProxy implements AutoCloseable {
   private final ManagedChannel temporal;
   private final Server server;
   private final List<String> calls = new ArrayList<>();
+  private final List<String> all = new ArrayList<>();
   private long last = System.nanoTime();
 
   CountingProxy(String temporalAddress) throws IOException {
@@ -95,6 +98,26 @@ final class CountingProxy implements AutoCloseable {
     }
   }
 
+  /** Every method that is called in this time, polls too. */
+  List<String> allDuring(Duration time) {
+    synchronized (this) {
+      all.clear();
+    }
+    Await.pause(time);
+    synchronized (this) {
+      return List.copyOf(all);
+    }
+  }
+
+  /** Such as {@code 2 ListWorkflowExecutions, 1 QueryWorkflow}. */
+  static String byMethod(List<String> calls) {
+    return calls.stream()
+        .distinct()
+        .sorted()
+        .map(method -> Collections.frequency(calls, method) + " " + method)
+        .collect(Collectors.joining(", "));
+  }
+
   private synchronized boolean quiet() {
     return System.nanoTime() - last > QUIET.toNanos();
   }
@@ -119,6 +142,7 @@ final class CountingProxy implements AutoCloseable {
 
   /** A starter polls for tasks and watches the kill switch whether or not anybody asks it. */
   private synchronized void note(String method, byte[] request) {
+    all.add(method);
     boolean watches =
         !method.startsWith("List") && new String(request, ISO_8859_1).contains(SwitchesWorkflow.ID);
     if (!method.startsWith("Poll") && !watches) {

@@ -13,12 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * Writes a journal of the year 2026, on which {@code tasuki audit} can be timed. Its entries have
- * no details.
- */
+/** Writes a year of journal, whose entries have no details. */
 final class JournalYear {
-  private static final Instant FIRST = Instant.parse("2026-01-01T00:00:00Z");
   private static final List<String> KINDS =
       List.of(
           "start",
@@ -36,12 +32,12 @@ final class JournalYear {
 
   private JournalYear() {}
 
-  static String write(int runs, Path folder) throws IOException {
+  static String write(int runs, Path folder, Instant first) throws IOException {
     JournalStore store = new JournalFolder(Files.createDirectory(folder));
-    AtomicReference<Instant> now = new AtomicReference<>(FIRST);
+    AtomicReference<Instant> now = new AtomicReference<>(first);
     try (Journal journal = JournalCost.journal(store, now::get)) {
       for (int run = 0; run < runs; run++) {
-        now.set(FIRST.plus(Duration.ofDays(365).dividedBy(runs).multipliedBy(run)));
+        now.set(first.plus(Duration.ofDays(365).dividedBy(runs).multipliedBy(run)));
         String id = "runbook-%d:prod-%d:%010d".formatted(run % 31, run % 7, run);
         String person = "person-" + run % 50;
         journal.append(
