@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
@@ -57,7 +58,8 @@ final class ComparisonTest {
     assertThat(JournalCost.table(1, 2, folder, Optional.empty())).contains("| 14.0 |");
     assertThat(JournalCost.waits(1, 2, folder, Optional.empty()))
         .contains("| 1 and 1 at the same time |", "latency");
-    assertThat(JournalYear.write(3, folder.resolve("year"))).startsWith("33 entries");
+    assertThat(JournalYear.write(3, folder.resolve("year"), Instant.EPOCH))
+        .startsWith("33 entries");
   }
 
   @Test
