@@ -100,7 +100,14 @@ final class RequestedRights {
 
   private SortedSet<String> used() {
     SortedSet<String> used = new TreeSet<>(cluster.requestedRights().keySet());
-    requests().flatMap(RequestedRights::actions).forEach(action -> used.add(action.action()));
+    for (AwsRequest request : requests().toList()) {
+      for (AwsOperation.IamAction action : actions(request).toList()) {
+        used.add(action.action());
+        // AWS checks these along with it.
+        used.addAll(
+            FurtherRights.of(action.action(), RequestText.in(Json.tree(request.parameters()))));
+      }
+    }
     return used;
   }
 

@@ -6,7 +6,7 @@ configuration: { clusters: { prod-a: { eks-name: shop } } }
 aws:
   resources:
     back:
-      shop: { version: "1.99", status: ACTIVE, resourcesVpcConfig: { subnetIds: [subnet-0b4c] } }
+      shop: { version: "1.35", status: ACTIVE, resourcesVpcConfig: { subnetIds: [subnet-0b4c] } }
   answers:
     - { operation: "eks:ListInsights", answer: {} }
     - { operation: "eks:ListAddons", answer: { addons: [] } }
@@ -16,7 +16,7 @@ aws:
     - { operation: "eks:ListUpdates", resource: back/shop, answer: { updateIds: [forward, "${resource.update.id}"] } }
     - operation: eks:DescribeUpdate
       when: { updateId: forward }
-      answer: { update: { type: VersionUpdate, status: Successful, createdAt: "${now}", params: [{ value: "1.99" }] } }
+      answer: { update: { type: VersionUpdate, status: Successful, createdAt: "${now}", params: [{ value: "1.35" }] } }
     - { operation: "eks:DescribeUpdate", resource: back/shop, answer: { update: "${resource.update}" } }
     - operation: eks:UpdateClusterVersion
       resource: back/shop
@@ -27,6 +27,6 @@ aws:
       answer: { update: "${resource.update}" }
 watch:
   cluster: { resource: back/shop }
-params: { version: "1.98" }
+params: { version: "1.34" }
 finding: [can go back to]
-recovered: [vars.cluster.version == "1.98"]
+recovered: [vars.cluster.version == "1.34"]
