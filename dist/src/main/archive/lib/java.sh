@@ -54,9 +54,8 @@ command_line() {
   case $command in
   worker | starter | up) options="" ;; # the options are for what these start
   audit) archive=${archive%.jsa}-audit.jsa ;; # it shares few classes with the commands on runbooks
-  locks | open | pause | resume | runs) archive=${archive%.jsa}-lists.jsa ;; # nor do those that only ask the starter
-  abort | answer | approve | deny | done | plan | retry | show | skip | start | undo)
-    archive=${archive%.jsa}-run.jsa ;; # these also show a run
+  abort | answer | approve | deny | done | locks | open | pause | plan | resume | retry | runs | show | skip | start | undo)
+    archive=${archive%.jsa}-client.jsa ;; # nor do those that only ask the starter
   # It holds all files at once, keeps what outlives one collection, and ends before compiled code would need one.
   # It is over in seconds, so its code is compiled sooner than usual.
   check) options="-Xmx384m -XX:MaxTenuringThreshold=1 -XX:ReservedCodeCacheSize=128m -XX:Tier3InvocationThreshold=60 -XX:Tier3MinInvocationThreshold=30 -XX:Tier3CompileThreshold=500 $options" ;;

@@ -5,7 +5,6 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIS
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.values.problem.ErrorText;
@@ -65,8 +64,6 @@ public final class Tasuki implements Runnable {
   }
 
   public static void main(String[] arguments) {
-    // Nearly every command needs it, and it takes as long to make as the arguments take to parse.
-    Thread.ofPlatform().daemon().start(Json::mapper);
     System.exit(run(ofThisProcess(), arguments));
   }
 
