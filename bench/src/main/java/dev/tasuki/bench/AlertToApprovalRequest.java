@@ -39,9 +39,9 @@ final class AlertToApprovalRequest {
       List.of(
           "the alert is posted, until the run begins",
           "the checks before its own wait",
-          "after that wait: survey, locks, premise, looks and policy",
-          "the question is open, until it stands in Slack",
-          "**all of it**");
+          "after that wait: reads, locks, premise, previews and policy",
+          "from opening the approval request to its appearance in Slack",
+          "**total**");
 
   private final Sandbox sandbox;
   private final String node;
@@ -61,7 +61,8 @@ final class AlertToApprovalRequest {
     for (int round = 0; round < WARM + rounds; round++) {
       times.add(alerts.once());
     }
-    StringBuilder text = new StringBuilder("| from alert to question | ms |\n| --- | --- |\n");
+    StringBuilder text =
+        new StringBuilder("| from alert to approval request | ms |\n| --- | --- |\n");
     IntStream.range(0, PARTS.size())
         .forEach(
             part -> {

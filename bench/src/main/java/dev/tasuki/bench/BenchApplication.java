@@ -1,5 +1,8 @@
 package dev.tasuki.bench;
 
+import dev.tasuki.bench.installation.Commands;
+import dev.tasuki.bench.installation.OpenRunLists;
+import dev.tasuki.bench.installation.Sizes;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.workflows.run.RunbookWorkflow;
@@ -117,7 +120,7 @@ public final class BenchApplication {
 
   private static void scale(int rounds, int runs) throws IOException, InterruptedException {
     try (Sandbox sandbox = Sandbox.prepare(sandboxOptions())) {
-      Scale.print(HOME, sandbox, rounds, List.of(Math.ceilDiv(runs, 10), runs), System.out);
+      Sizes.print(HOME, sandbox, rounds, List.of(Math.ceilDiv(runs, 10), runs), System.out);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.journal.store.JournalFolder;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.runs.signature.SigningKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Writes a year of journal, whose entries have no details. */
-final class JournalYear {
+public final class JournalYear {
+  /** That sign it. */
+  public static final SigningKeys KEYS = Stage.KEYS;
+
   private static final List<String> KINDS =
       List.of(
           "start",
@@ -32,7 +36,7 @@ final class JournalYear {
 
   private JournalYear() {}
 
-  static String write(int runs, Path folder, Instant first) throws IOException {
+  public static String write(int runs, Path folder, Instant first) throws IOException {
     JournalStore store = new JournalFolder(Files.createDirectory(folder));
     AtomicReference<Instant> now = new AtomicReference<>(first);
     try (Journal journal = JournalCost.journal(store, now::get)) {

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Collection;
 
 /** Medians and spreads. */
-record Measurements(double median, double least, double most) {
-  static Measurements of(Collection<Double> values) {
+public record Measurements(double median, double least, double most) {
+  public static Measurements of(Collection<Double> values) {
     double[] sorted = values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
     return new Measurements(median(sorted), sorted[0], sorted[sorted.length - 1]);
   }
@@ -21,12 +21,12 @@ record Measurements(double median, double least, double most) {
   }
 
   /** Without decimals: median (least–most). */
-  String whole() {
+  public String whole() {
     return "%,.0f (%,.0f–%,.0f)".formatted(median, least, most);
   }
 
   /** With two decimals: median (least–most). */
-  String text() {
+  public String text() {
     return "%.2f (%.2f–%.2f)".formatted(median, least, most);
   }
 }

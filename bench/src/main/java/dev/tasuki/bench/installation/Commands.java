@@ -1,5 +1,6 @@
-package dev.tasuki.bench;
+package dev.tasuki.bench.installation;
 
+import dev.tasuki.bench.Measurements;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * Commands of this checkout beside those of the latest release, as whole processes. Each is started
  * by its own launcher's script, and both ask the same starter.
  */
-final class Commands {
+public final class Commands {
   private static final String SCRIPT = "dist/src/main/archive/lib/java.sh";
   private static final String LAUNCH =
       "home=$1; . \"$2\"; shift 2; find_java java && command_line \"$@\"";
@@ -36,7 +37,7 @@ final class Commands {
     this.out = out;
   }
 
-  static void print(Path home, Sandbox sandbox, int rounds, PrintStream out)
+  public static void print(Path home, Sandbox sandbox, int rounds, PrintStream out)
       throws IOException, InterruptedException {
     String commit = Files.readAllLines(home.resolve("tools/released/commit")).getLast();
     Path release = new ToolsCache(home, System.getenv(), _ -> {}, Locale.ROOT).fetchRelease(commit);

@@ -1,5 +1,6 @@
-package dev.tasuki.bench;
+package dev.tasuki.bench.installation;
 
+import dev.tasuki.bench.JournalYear;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunView;
@@ -27,7 +28,7 @@ import java.util.stream.IntStream;
  * A whole installation at several sizes. For each 100 parked runs, it has a cluster, an account,
  * and 1,000 runs in last year's journal.
  */
-final class Scale {
+public final class Sizes {
   private static final int RUNS_PER_CLUSTER = 100;
   private static final int JOURNALLED_PER_RUN = 10;
   private static final Pattern CLUSTER = Pattern.compile("(?<=\nclusters:\n)  [\\w-]+(:.*\n)");
@@ -42,7 +43,7 @@ final class Scale {
   private final PrintStream out;
   private int size;
 
-  private Scale(Path home, Sandbox sandbox, OpenRuns runs, int rounds, PrintStream out) {
+  private Sizes(Path home, Sandbox sandbox, OpenRuns runs, int rounds, PrintStream out) {
     this.home = home;
     this.sandbox = sandbox;
     this.runs = runs;
@@ -51,16 +52,17 @@ final class Scale {
   }
 
   /** Measures at each number of parked runs, the smallest first. */
-  static void print(Path home, Sandbox sandbox, int rounds, List<Integer> sizes, PrintStream out)
+  public static void print(
+      Path home, Sandbox sandbox, int rounds, List<Integer> sizes, PrintStream out)
       throws IOException, InterruptedException {
     try (OpenRuns runs = new OpenRuns(sandbox, false)) {
       String yaml = OpenRuns.withoutSlack(Files.readString(sandbox.configuration()));
-      Scale scale = new Scale(home, sandbox, runs, rounds, out);
+      Sizes installation = new Sizes(home, sandbox, runs, rounds, out);
       out.println("| parked runs | measure | value |");
       out.println("| --- | --- | --- |");
       for (int size : sizes) {
-        scale.grow(size, yaml);
-        scale.measure();
+        installation.grow(size, yaml);
+        installation.measure();
       }
     }
   }
@@ -104,13 +106,14 @@ final class Scale {
     var _ =
         JournalYear.write(
             size * JOURNALLED_PER_RUN, folder, Instant.now().minus(Duration.ofDays(365)));
-    Path key = Files.writeString(sandbox.folder().resolve("bench-key"), Stage.KEYS.privateText());
+    Path key =
+        Files.writeString(sandbox.folder().resolve("bench-key"), JournalYear.KEYS.privateText());
     Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
     return "\njournal: { folder: %s, signing: { id: bench, key: %s }, verifying: [{ id: bench, public: %s }] }"
         .formatted(
             Json.write(folder.toString()),
             Json.write("file:" + key),
-            Json.write(Stage.KEYS.publicText()));
+            Json.write(JournalYear.KEYS.publicText()));
   }
 
   private void measure() throws IOException, InterruptedException {

@@ -1,7 +1,8 @@
-package dev.tasuki.bench;
+package dev.tasuki.bench.installation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.tasuki.bench.Measurements;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

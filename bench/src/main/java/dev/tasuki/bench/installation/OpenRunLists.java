@@ -1,5 +1,6 @@
-package dev.tasuki.bench;
+package dev.tasuki.bench.installation;
 
+import dev.tasuki.bench.Measurements;
 import dev.tasuki.sandbox.ConsoleVisitor;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
@@ -18,7 +19,7 @@ import java.util.List;
  * What the console's pages, the list of locks and Slack's home cost while many runs are open. Each
  * run holds a lock of its own and waits for the reader's approval.
  */
-final class OpenRunLists {
+public final class OpenRunLists {
   /** After this, the inbox has only the listing that the starter renews by itself. */
   private static final Duration FORGOTTEN = Duration.ofSeconds(31);
 
@@ -42,7 +43,7 @@ final class OpenRunLists {
   }
 
   /** Starts the applications of the sandbox, and measures at each size, the smallest first. */
-  static void print(Sandbox sandbox, int rounds, List<Integer> sizes, PrintStream out)
+  public static void print(Sandbox sandbox, int rounds, List<Integer> sizes, PrintStream out)
       throws IOException, InterruptedException {
     sandbox.slack().fake().waitLonger();
     out.println("| open runs | request | ms | calls to Temporal | which |");
