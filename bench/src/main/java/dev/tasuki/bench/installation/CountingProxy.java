@@ -1,6 +1,5 @@
 package dev.tasuki.bench.installation;
 
-
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.tasuki.sandbox.process.Await;

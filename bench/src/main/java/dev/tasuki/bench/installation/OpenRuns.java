@@ -1,6 +1,5 @@
 package dev.tasuki.bench.installation;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runs.view.RunState;
