@@ -20,17 +20,20 @@ public final class ApprovedFacts {
   private ApprovedFacts() {}
 
   /**
-   * An own action that overrides {@link PreparingHandler#act} may leave the comparison out, so its
-   * preview is compared before its first attempt.
+   * An own action that overrides {@link PreparingHandler#act} may leave the comparison out, so it
+   * is made here, before each attempt: an earlier one may have failed before it was compared.
    */
   public static <I extends Record> void checkBeforeOverriddenAct(
       ActionHandler<I, ?> handler, I input, Attempt attempt) {
     ActionCall call = attempt.call();
     if (call.approvedFacts().isPresent()
-        && call.attempt() == 1
         && handler instanceof PreparingHandler<I, ?> preparing
         && overridesAct(handler)) {
-      check(preparing.facts(input, attempt), call, handler.look(input, attempt).facts());
+      SortedMap<String, Object> found =
+          call.attempt() == 1
+              ? handler.look(input, attempt).facts()
+              : preparing.prepare(input, attempt).facts(true);
+      check(preparing.facts(input, attempt), call, found);
     }
   }
 

@@ -96,7 +96,7 @@ class ActionActivityTest {
   private final class OverridesAct implements PreparingHandler<Input, Output> {
     @Override
     public Prepared<Output> prepare(Input input, Attempt attempt) {
-      return handler.prepare(input, attempt);
+      return handler.prepare(input, attempt).afterLoss(Map.of(CordonNode.NODE_UID, handler.uid));
     }
 
     @Override
@@ -216,6 +216,8 @@ class ActionActivityTest {
     try (ThroughTemporal own = with(new OverridesAct())) {
       handler.uid = "another";
       assertThat(own.failureOf("kubernetes.cordon", approved).code())
+          .isEqualTo(RunbookError.APPROVAL_STALE.id());
+      assertThat(own.failureOf("kubernetes.cordon", Calls.repeated(approved)).code())
           .isEqualTo(RunbookError.APPROVAL_STALE.id());
       assertThat(handler.acted).isZero();
 
