@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TargetKind;
+import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.runbook.definition.ActionBuilder;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
@@ -29,7 +30,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Small runbooks for tests, built by hand, on a catalogue of five actions. */
+/** Small runbooks for tests, built by hand, on a small catalogue. */
 public final class SampleRunbooks {
   private SampleRunbooks() {}
 
@@ -53,6 +54,13 @@ public final class SampleRunbooks {
             new TreeMap<>(),
             List.of(new Phase(PhaseName.STEPS, List.of(steps))));
     return new PinnedRunbook(definition, catalogue());
+  }
+
+  /** A runbook whose catalogue has manual tasks too. */
+  static PinnedRunbook withTasks(Step... steps) {
+    SortedMap<String, ActionFacts> all = catalogue();
+    put(all, facts(DoTask.NAME, Risk.REVERSIBLE, Repeat.ASK, new Inverse.NotNeeded("it stays")));
+    return new PinnedRunbook(of(steps).definition(), all);
   }
 
   private static SortedMap<String, ActionFacts> catalogue() {

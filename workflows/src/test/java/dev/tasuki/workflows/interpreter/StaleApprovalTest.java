@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.attempt.ProbeAnswer;
+import dev.tasuki.catalogue.systems.DoTask;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.approval.GateStep;
 import dev.tasuki.runs.view.RunState;
@@ -66,6 +67,15 @@ final class StaleApprovalTest {
     assertThat(world.lastCall("drain").approvedFacts().orElseThrow())
         .containsEntry("lost", List.of("shop/a"));
     covered(world, "drain");
+  }
+
+  @Test
+  void aManualTaskIsPreviewedAgainSinceNoHandlerRunsBeforeIt() {
+    var task = with(with(action("move", DoTask.NAME), "text", "Move it."), "who", List.of("@sre"));
+    World world = World.of(SampleRunbooks.withTasks(gated(task))).go().approve(World.HANAKO);
+
+    assertThat(previews(world)).isEqualTo(2);
+    assertThat(world.view().forms()).hasSize(1);
   }
 
   @Test
