@@ -6,6 +6,7 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.run.RunTags;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.client.WorkflowExecutionMetadata;
@@ -63,7 +64,10 @@ final class LongRunIT {
       assertThat(executions)
           .filteredOn(WorkflowExecutionMetadata::getStatus, completed())
           .singleElement()
-          .satisfies(last -> assertThat(tags(last)).contains(RunTags.tag(RunState.DONE)));
+          .satisfies(
+              last ->
+                  assertThat(tags(last))
+                      .contains(RunTags.tag(RunState.DONE), "rules:" + RuleChange.LATEST));
     }
   }
 
@@ -71,8 +75,9 @@ final class LongRunIT {
     return Optional.ofNullable(execution.getTypedSearchAttributes().get(RunTags.KEY)).orElseThrow();
   }
 
+  /** Those of the start. The worker adds the rules only with a new state or execution. */
   private static List<String> lasting(WorkflowExecutionMetadata execution) {
-    return tags(execution).stream().filter(tag -> !tag.startsWith("state:")).toList();
+    return tags(execution).stream().filter(tag -> !tag.matches("(state|rules):.*")).toList();
   }
 
   private static WorkflowExecutionStatus completed() {
