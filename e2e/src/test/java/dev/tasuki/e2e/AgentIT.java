@@ -251,7 +251,7 @@ final class AgentIT {
     Path token = Files.writeString(Files.createTempFile(folder, "token", ""), HOLMES.token());
     return ShownConfiguration.MCP_CLIENT
         .text()
-        .replace("\"tasuki\",", Json.write(SharedSandbox.home().resolve("tasuki").toString()) + ",")
+        .replace("\"tasuki\",", Json.write(Cli.program(folder).toString()) + ",")
         .replace("https://tasuki.example.com", sandbox.starterUrl())
         .replace("/etc/holmes/token", token.toString());
   }

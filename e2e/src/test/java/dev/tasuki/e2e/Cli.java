@@ -7,12 +7,16 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
 /** The {@code tasuki} command as somebody of the sandbox types it. */
 public record Cli(Sandbox sandbox, String person) {
@@ -50,6 +54,20 @@ public record Cli(Sandbox sandbox, String person) {
   static Said run(List<String> arguments, Map<String, String> variables) {
     ProgramOutput output = ProgramOutput.of(command(arguments, variables));
     return new Said(output.code(), output.text());
+  }
+
+  /**
+   * The command as a file in this folder, for another program to start. The checkout's launcher
+   * would start a second Maven, which rewrites the jars that other tests are running on.
+   */
+  public static Path program(Path folder) throws IOException {
+    String words =
+        command(List.of(), Map.of()).command().stream()
+            .map(word -> "'" + word.replace("'", "'\\''") + "'")
+            .collect(Collectors.joining(" "));
+    Path file = Files.createTempDirectory(folder, "bin").resolve("tasuki");
+    Files.writeString(file, "#!/bin/sh\nexec " + words + " \"$@\"\n");
+    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
   static ProcessBuilder command(List<String> arguments, Map<String, String> variables) {

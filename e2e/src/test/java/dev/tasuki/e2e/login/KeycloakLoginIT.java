@@ -3,6 +3,7 @@ package dev.tasuki.e2e.login;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
@@ -133,7 +134,7 @@ final class KeycloakLoginIT {
   private String logIn(String client, String user) throws Exception {
     Path said = Files.createFile(folder.resolve(client + "-" + user + ".log"));
     List<String> command =
-        Stream.concat(Stream.of(HOME.resolve("tasuki").toString()), starter.login(client).stream())
+        Stream.concat(Stream.of(Cli.program(folder).toString()), starter.login(client).stream())
             .toList();
     var english = new TreeMap<>(Map.of("LC_ALL", "C.UTF-8"));
     try (ChildProcess login =
