@@ -1,6 +1,7 @@
 package dev.tasuki.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.StarterApi;
@@ -106,7 +107,13 @@ record AlertLoad(Sandbox sandbox) {
                 "GC.class_histogram")
             .start();
     String text = new String(histogram.getInputStream().readAllBytes(), UTF_8).strip();
-    long bytes = Long.parseLong(text.substring(text.lastIndexOf(' ') + 1));
+    // The serial collector leaves some megabytes of dead objects in place, as fillers.
+    long bytes =
+        text.lines()
+            .filter(line -> line.matches(" *\\d+: .*") && !line.contains("jdk.internal.vm.Filler"))
+            .mapToLong(line -> Long.parseLong(line.strip().split(" +", -1)[2]))
+            .sum();
+    assertThat(bytes).as(text).isPositive();
     System.out.printf(
         "alert load, starter: %.1f MB live, %.0f MB resident%n",
         bytes / 1e6, starter.residentBytes() / 1e6);
