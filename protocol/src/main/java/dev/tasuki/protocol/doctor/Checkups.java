@@ -76,9 +76,16 @@ public final class Checkups {
     return found;
   }
 
+  /**
+   * Virtual threads do not take turns: checkups that load a client's classes would keep every core,
+   * and the calls of the others would time out with their answers unread.
+   */
   private CompletableFuture<List<Diagnosis>> begun(Checkup checkup) {
     CompletableFuture<List<Diagnosis>> found = new CompletableFuture<>();
-    Thread.ofVirtual().name("checkup " + checkup.part()).start(() -> look(checkup, found));
+    Thread.ofPlatform()
+        .daemon()
+        .name("checkup " + checkup.part())
+        .start(() -> look(checkup, found));
     return found;
   }
 

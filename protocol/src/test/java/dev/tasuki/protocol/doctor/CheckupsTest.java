@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -55,6 +56,29 @@ final class CheckupsTest {
     }
     assertThat(begun).hasValue(1);
     end.countDown();
+  }
+
+  @Test
+  void thoseThatKeepEveryCoreBusyHoldUpNoOther() {
+    int cores = Runtime.getRuntime().availableProcessors();
+    CountDownLatch begun = new CountDownLatch(cores + 1);
+    Supplier<List<Diagnosis>> busyUntilAllHaveBegun =
+        () -> {
+          begun.countDown();
+          while (begun.getCount() > 0) {
+            Thread.onSpinWait();
+          }
+          return List.of(WELL);
+        };
+    List<Given> all =
+        IntStream.rangeClosed(0, cores)
+            .mapToObj(i -> new Given("clusters." + i, busyUntilAllHaveBegun))
+            .toList();
+    try {
+      assertThat(checkups(Duration.ofSeconds(20)).run(all)).containsOnly(WELL);
+    } finally {
+      all.forEach(_ -> begun.countDown());
+    }
   }
 
   @Test
