@@ -10,10 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.tasuki.configuration.outbound.Outbound;
@@ -309,6 +311,14 @@ final class ArchitectureTest {
         .check(MAIN);
     // RunbookTestServer only sets the level of a logger of gRPC.
     NO_CLASSES_SHOULD_USE_JAVA_UTIL_LOGGING.check(MAIN.that(not(simpleName("RunbookTestServer"))));
+  }
+
+  @Test
+  void classesAreLoadedByForNameWhereNoVirtualThreadCanLoseItsCarrier() {
+    noClasses()
+        .should()
+        .callMethodWhere(JavaCall.Predicates.target(HasName.Predicates.name("loadClass")))
+        .check(MAIN);
   }
 
   @Test

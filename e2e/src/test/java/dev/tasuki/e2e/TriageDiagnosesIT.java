@@ -9,6 +9,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.FakeSlack;
@@ -88,8 +89,11 @@ final class TriageDiagnosesIT {
   }
 
   private static IncidentView incident() {
-    return Json.read(
-        sandbox.api().get("/api/v1/incidents/" + incident, hanako).body(), IncidentView.class);
+    StarterApi api = sandbox.api();
+    StarterApi.Answer answer =
+        api.insist(PATIENCE, () -> api.get("/api/v1/incidents/" + incident, hanako));
+    assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+    return Json.read(answer.body(), IncidentView.class);
   }
 
   private static <T> T await(Supplier<Optional<T>> look) {

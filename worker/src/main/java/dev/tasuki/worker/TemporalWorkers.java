@@ -92,9 +92,13 @@ final class TemporalWorkers {
     return factory;
   }
 
+  /**
+   * Activities get platform threads. Virtual threads do not take turns, so an activity that loads a
+   * client's classes would keep a core from every workflow and heartbeat for seconds.
+   */
   private static WorkerOptions options() {
     return WorkerOptions.newBuilder()
-        .setUsingVirtualThreads(true)
+        .setUsingVirtualThreadsOnWorkflowWorker(true)
         .setMaxConcurrentActivityExecutionSize(CONCURRENT_ACTIVITIES)
         .setMaxConcurrentWorkflowTaskExecutionSize(CONCURRENT_WORKFLOW_TASKS)
         .setDefaultDeadlockDetectionTimeout(DEADLOCK_MILLIS)

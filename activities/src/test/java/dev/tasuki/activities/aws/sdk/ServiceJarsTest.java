@@ -1,0 +1,24 @@
+package dev.tasuki.activities.aws.sdk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.catalogue.aws.operation.AwsServices;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+final class ServiceJarsTest {
+  @Test
+  void aServiceIsLoadedWhileAnotherThreadHoldsTheLoader() {
+    ClassLoader loader = ServiceJars.load(AwsServices.of("rds"), "RdsClient").getClassLoader();
+    assertThat(loader).isInstanceOf(ServiceJars.class);
+    synchronized (loader) {
+      assertThat(
+              CompletableFuture.supplyAsync(
+                  () -> ServiceJars.load(AwsServices.of("kms"), "KmsClient").getClassLoader(),
+                  Thread::startVirtualThread))
+          .succeedsWithin(Duration.ofMinutes(1))
+          .isSameAs(loader);
+    }
+  }
+}
