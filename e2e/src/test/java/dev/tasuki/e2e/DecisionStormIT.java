@@ -52,14 +52,19 @@ final class DecisionStormIT {
 
   private record Told(Sent sent, String click, StarterApi.Answer answer) {
     boolean counted() {
-      return answer.status() == 200 && answer.body().contains("\"counted\":true");
+      return answer.status() == 200 && answer.body().contains("\"counted\":true") && !deferred();
+    }
+
+    /** A busy worker did not answer in time; the run judges the decision later. */
+    boolean deferred() {
+      return answer.status() == 200 && answer.body().contains("Noted, and not yet counted");
     }
 
     boolean right() {
       return switch (sent) {
-        case VALID -> counted() || refused();
+        case VALID -> counted() || refused() || deferred();
         case DOUBLED -> answer.status() == 200 || refused();
-        case STRANGER, OTHER_REVISION, OTHER_DIGEST -> refused();
+        case STRANGER, OTHER_REVISION, OTHER_DIGEST -> refused() || deferred();
       };
     }
 
@@ -89,8 +94,11 @@ final class DecisionStormIT {
     assertThat(all).hasSize(200 * TIMES);
     assertThat(all).filteredOn(told -> !told.right()).isEmpty();
     // The doubles of the click that counted hear again that it counted: it is the same decision.
-    assertThat(all.stream().filter(Told::counted).map(Told::click).distinct()).hasSize(1);
-    recovery.assertReplacedOnce(recovery.awaitEnd(run));
+    assertThat(all.stream().filter(Told::counted).map(Told::click).distinct())
+        .hasSizeBetween(all.stream().anyMatch(Told::deferred) ? 0 : 1, 1);
+    RunView end = recovery.awaitEnd(run);
+    recovery.assertReplacedOnce(end);
+    assertThat(end.answers()).extracting(RunView.Answered::person).containsExactly("hanako");
     try (Frontend temporal = new Frontend(sandbox)) {
       assertThat(temporal.history(run)).hasSizeLessThan(EVENTS);
     }

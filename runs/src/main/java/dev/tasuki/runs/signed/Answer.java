@@ -3,7 +3,8 @@ package dev.tasuki.runs.signed;
 /**
  * What became of a decision or command that was not refused.
  *
- * @param counted false when the same click had been counted before
+ * @param counted false when the same click had been counted before. Also true for a decision that
+ *     waits for a worker, which may still refuse it; the message says so
  * @param message for the person
  */
 public record Answer(boolean counted, String message) {}
