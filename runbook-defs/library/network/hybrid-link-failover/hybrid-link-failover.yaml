@@ -120,9 +120,8 @@ steps:
             params: { transitGatewayRouteTableId: "${steps.links.table}",
                       filters: [ { name: attachment.transit-gateway-attachment-id, values: ["${steps.links.backup}"] } ] } }
     keep:
-      all: vars.networks.all(n, result.routes.exists(r, r.destinationCidrBlock == n && r.state == "active"))
       active: result.routes.filter(r, r.destinationCidrBlock in vars.networks && r.state == "active").map(r, r.destinationCidrBlock)
-    until: result.all
+    until: vars.networks.all(n, n in result.active)
     status: 'active routes over the backup: ${listed(result.active, "none")}'
     within: 5m
   - id: answers

@@ -108,6 +108,7 @@ act:
         title: The nodes before ${params.node} is replaced
         action: kubernetes.list
         with: { kind: Node, limit: 5000 }
+        keep: { uids: 'result.items.map(n, n.uid)' }
       - id: terminate
         title: Replace the instance of ${params.node}
         action: aws.asg.replace-instance
@@ -130,13 +131,12 @@ verify:
     # Not "all are Ready", nor as many as before: old Node objects linger after their instance, and
     # autoscaling and other failures take nodes away meanwhile.
     # Self-managed groups have no label that tells them apart: a new node of any of them counts.
-    until: >-
-      result.items.exists(n, n.ready && !steps.before.items.orValue([]).exists(old, old.uid == n.uid)
-      && steps.survey.pool.all(label, n.labels[?label.key].orValue("") == label.value))
-    status: >-
-      new nodes of its group: ${listed(result.items.filter(n, !steps.before.items.orValue([]).exists(old, old.uid == n.uid) &&
-      steps.survey.pool.all(label, n.labels[?label.key].orValue("") == label.value)).map(n, n.name + (n.ready ? " (Ready)" : "
-      (NotReady)")), "none")}
+    keep:
+      fresh: >-
+        result.items.filter(n, !(n.uid in steps.before.uids.orValue([]))
+        && steps.survey.pool.all(label, n.labels[?label.key].orValue("") == label.value))
+    until: result.fresh.exists(n, n.ready)
+    status: 'new nodes of its group: ${listed(result.fresh.map(n, n.name + (n.ready ? " (Ready)" : " (NotReady)")), "none")}'
     every: 5s
     stable: ${params.steady}
     within: 20m

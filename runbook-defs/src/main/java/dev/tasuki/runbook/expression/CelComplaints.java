@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.expression;
 
+import dev.cel.common.CelErrorCode;
 import dev.cel.common.CelIssue;
 import dev.cel.runtime.CelEvaluationException;
 import java.util.List;
@@ -24,6 +25,10 @@ final class CelComplaints {
   private CelComplaints() {}
 
   static String atRunTime(CelEvaluationException e) {
+    if (e.getErrorCode() == CelErrorCode.ITERATION_BUDGET_EXCEEDED) {
+      return "its loops take more than %d rounds; write \"x in list\" in place of a loop inside a loop"
+          .formatted(CelEnvironment.MOST_ITERATIONS);
+    }
     String message = e.getMessage() == null ? "it fails" : e.getMessage();
     return plain(message.replaceFirst("^evaluation error( at [^:]+:\\d+)?: ", ""));
   }

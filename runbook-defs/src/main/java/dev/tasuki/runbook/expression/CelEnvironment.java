@@ -18,7 +18,7 @@ import java.util.SortedSet;
  */
 final class CelEnvironment {
   /** Steps of all loops of one evaluation together. */
-  private static final int MOST_ITERATIONS = 50_000;
+  static final int MOST_ITERATIONS = 50_000;
 
   private static final int LONGEST = 10_000;
 

@@ -6,7 +6,8 @@ import dev.cel.common.CelValidationException;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelEvaluationException;
-import dev.cel.runtime.CelRuntime;
+import dev.cel.runtime.Program;
+import dev.cel.runtime.planner.ProgramPlanner;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Expression;
@@ -20,7 +21,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -43,9 +43,10 @@ public final class Expressions {
 
   private static final String ABSENT = "a value in it is absent; say what counts then: .orValue(…)";
   private static final int MOST_PROGRAMS = 5_000;
-  private static final CelRuntime RUNTIME = CelEnvironment.runtime();
+  private static final ProgramPlanner PLANNER =
+      ShallowConverter.plannerOf(CelEnvironment.runtime());
   private static final Checkers CHECKERS = new Checkers();
-  private static final ConcurrentMap<Key, CelRuntime.Program> PROGRAMS = new ConcurrentHashMap<>();
+  private static final ConcurrentMap<Key, Program> PROGRAMS = new ConcurrentHashMap<>();
 
   private Expressions() {}
 
@@ -206,37 +207,20 @@ public final class Expressions {
   }
 
   private static Object evaluate(String text, Bindings bindings) {
-    CelRuntime.Program program = program(text, bindings);
+    Program program = program(text, bindings);
     try {
-      return Values.fromCel(program.eval(named(text, bindings)))
+      return Values.fromCel(program.eval(bindings.variables()))
           .orElseThrow(() -> invalid(text, "it gives no value that Tasuki knows", null));
     } catch (CelEvaluationException e) {
       throw invalid(text, absent(e) ? ABSENT : CelComplaints.atRunTime(e), e);
     }
   }
 
-  /** CEL converts a whole map to read one entry, so it gets only the steps that are named. */
-  private static Map<String, Object> named(String text, Bindings bindings) {
-    SortedMap<String, Object> variables = new TreeMap<>(bindings.variables());
-    SortedSet<Reference> references = References.of(text);
-    for (String root : List.of("steps", "state", "vars")) {
-      List<String> names =
-          references.stream().filter(one -> one.isOf(root)).map(Reference::name).toList();
-      if (!names.isEmpty() && !names.contains("") && variables.get(root) instanceof Map<?, ?> all) {
-        SortedMap<String, Object> part = new TreeMap<>();
-        names.forEach(
-            name -> Optional.ofNullable(all.get(name)).ifPresent(value -> part.put(name, value)));
-        variables.put(root, part);
-      }
-    }
-    return variables;
-  }
-
-  private static CelRuntime.Program program(String text, Bindings bindings) {
+  private static Program program(String text, Bindings bindings) {
     List<String> names = new ArrayList<>(bindings.variables().keySet());
     names.removeAll(ROOTS);
     Key key = new Key(text, names, bindings.opensOptionals());
-    CelRuntime.Program known = PROGRAMS.get(key);
+    Program known = PROGRAMS.get(key);
     if (known != null) {
       return known;
     }
@@ -251,7 +235,7 @@ public final class Expressions {
               .of(parsed, types)
               .check(bindings.opensOptionals() ? OptionalOperands.opened(written) : written)
               .getAst();
-      CelRuntime.Program program = RUNTIME.createProgram(tree);
+      Program program = PLANNER.plan(tree);
       if (PROGRAMS.size() >= MOST_PROGRAMS) {
         PROGRAMS.clear();
       }

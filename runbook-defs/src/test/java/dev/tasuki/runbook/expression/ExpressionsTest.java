@@ -163,7 +163,7 @@ final class ExpressionsTest {
     String loops =
         "%s.all(a, %s.all(b, %s.all(c, %s.all(d, %s.all(e, true)))))"
             .formatted(ten, ten, ten, ten, ten);
-    assertThatThrownBy(() -> evaluate(loops)).isInstanceOf(RunbookException.class);
+    assertThatThrownBy(() -> evaluate(loops)).hasMessageContaining("more than 50000 rounds");
     assertThatThrownBy(() -> evaluate("1" + " + 1".repeat(5_000)))
         .isInstanceOf(RunbookException.class);
     assertThatThrownBy(() -> evaluate("(".repeat(3_000) + "1" + ")".repeat(3_000)))

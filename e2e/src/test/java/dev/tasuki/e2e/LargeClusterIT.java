@@ -1,0 +1,33 @@
+package dev.tasuki.e2e;
+
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.SandboxOptions;
+import dev.tasuki.sandbox.kubernetes.Manifests;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The expressions of a shipped runbook cope with the lists of a large cluster. */
+@Timeout(600)
+@OnlyInKillMatrix
+final class LargeClusterIT {
+  private static final int NODES = 1_000;
+
+  @Test
+  void aNodeIsReplacedAmongAThousand(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
+      throws Exception {
+    try (Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder))) {
+      sandbox.startApplications();
+      Recovery recovery = Recovery.ofSomeNode(sandbox);
+      for (int i = sandbox.kubernetes().nodes().size(); i < NODES; i++) {
+        sandbox.kubernetes().addNode(Manifests.node("more-" + i, "ap-northeast-1a", "i-more" + i));
+      }
+      String run = recovery.alert();
+      recovery.awaitQuestion(run);
+      recovery.approve(run);
+      recovery.assertReplacedOnce(recovery.awaitEnd(run));
+    }
+  }
+}
