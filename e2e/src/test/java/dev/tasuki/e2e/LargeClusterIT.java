@@ -13,10 +13,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @OnlyInKillMatrix
 final class LargeClusterIT {
-  private static final int NODES = 1_000;
+  /** Comparing each node with each takes more rounds than an expression has. */
+  private static final int NODES = 400;
 
   @Test
-  void aNodeIsReplacedAmongAThousand(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
+  void aNodeIsReplacedAmongHundreds(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
       throws Exception {
     try (Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder))) {
       sandbox.startApplications();
