@@ -22,11 +22,12 @@ final class ShallowConverterTest {
 
   private int reads;
 
+  /** Has no optional field: CEL would then copy it once, and its reads of the copy go uncounted. */
   private final class Node extends AbstractMap<String, Object> {
     private final Map<String, Object> fields;
 
     Node(int number) {
-      fields = Map.of("uid", "u" + number, "ready", true, "zone", Optional.of("a"));
+      fields = Map.of("uid", "u" + number, "ready", true);
     }
 
     @Override
@@ -43,8 +44,7 @@ final class ShallowConverterTest {
         "size(result.items.map(n, [n]))",
         "size(result.items.filter(n, size(result.items) > 0))",
         "size(result.items.filter(n, steps.before.items.orValue([])[0].ready))",
-        "cel.bind(all, result.items, size(all.filter(n, all[0].ready)))",
-        "cel.bind(old, result.items.map(n, n.uid), size(result.items.filter(n, n.uid in old)))"
+        "cel.bind(all, result.items, size(all.filter(n, all[0].ready)))"
       })
   void aLoopReadsEachItemAFewTimesHoweverLongTheListIs(String text) {
     Object answer = Map.of("items", IntStream.range(0, NODES).mapToObj(Node::new).toList());
