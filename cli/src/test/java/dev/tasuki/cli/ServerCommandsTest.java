@@ -6,6 +6,7 @@ import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.protocol.api.ApiProblem;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.RunSummary.WaitsFor;
+import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.runs.view.RunState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What holds for every command that asks a starter. */
 class ServerCommandsTest {
+  private static final Map<String, Object> NO_WORKER =
+      Map.of("status", 503, "code", "TSK503", "title", "No worker", "detail", "no worker answers");
+
   @TempDir private Path folder;
   @AutoClose private final RecordingStarter starter = new RecordingStarter();
 
@@ -34,15 +38,22 @@ class ServerCommandsTest {
   @Test
   void watchingGoesOnWhileNoWorkerAnswers() {
     starter.answerOnce(200, ShownRun.in(RunState.RUNNING));
-    starter.answerOnce(
-        503,
-        Map.of(
-            "status", 503, "code", "TSK503", "title", "No worker", "detail", "no worker answers"));
+    starter.answerOnce(503, NO_WORKER);
     starter.answer("GET " + ShownRun.RUN, 200, ShownRun.in(RunState.DONE));
     CommandRun run = starter.run("show", "7f3a", "--watch");
     assertThat(run.code).isZero();
     assertThat(run.out).containsSubsequence("[running]", "[done]");
     assertThat(run.err).isEqualTo("The run cannot be read just now; still watching.\n");
+  }
+
+  @Test
+  void aRunThatWasJustStartedIsWatchedAlsoIfItsWorkerIsLate() {
+    starter.answerOnce(202, new StartAnswer(ShownRun.ID, false, ShownRun.LINKS, List.of()));
+    starter.answerOnce(503, NO_WORKER);
+    starter.answerOnce(200, ShownRun.in(RunState.DONE));
+    CommandRun run = starter.run("start", "node-replace", "--mode", "diagnose", "--watch");
+    assertThat(run.code).as(run.err).isZero();
+    assertThat(run.out).containsSubsequence("Started " + ShownRun.ID, "[done]");
   }
 
   @Test

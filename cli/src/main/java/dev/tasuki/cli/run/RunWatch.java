@@ -35,11 +35,19 @@ final class RunWatch {
     terminal.print(output == Output.json ? reply.json() + "\n" : text(reply.value()));
   }
 
-  /** Done if the run came to a good end. */
+  /** Done if the run came to a good end. Fails at once if it cannot be read at first. */
   ExitCode untilOver(String run) {
+    return follow(run, page(run));
+  }
+
+  /** Likewise for a run that was just started, and that no worker may have taken yet. */
+  ExitCode afterStart(String run) {
+    return follow(run, pageOnceItIsBack(run));
+  }
+
+  private ExitCode follow(String run, Api.Reply<RunPage> first) {
     String last = "";
-    while (true) {
-      Api.Reply<RunPage> reply = last.isEmpty() ? page(run) : pageOnceItIsBack(run);
+    for (Api.Reply<RunPage> reply = first; ; reply = pageOnceItIsBack(run)) {
       RunPage page = reply.value();
       String text = output == Output.json ? reply.json() + "\n" : text(page);
       if (terminal.interactive() && output == Output.text) {

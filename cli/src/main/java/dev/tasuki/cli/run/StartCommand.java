@@ -82,7 +82,7 @@ public final class StartCommand extends NewRunCommand {
     StartAnswer answer = reply.value();
     print(reply, started -> terminal().fitted(told(started)));
     return watch
-        ? new RunWatch(api, terminal(), output, messages(), false).untilOver(answer.id())
+        ? new RunWatch(api, terminal(), output, messages(), false).afterStart(answer.id())
         : ExitCode.DONE;
   }
 
