@@ -129,6 +129,24 @@ final class AgentIT {
   }
 
   @Test
+  void withoutAWorkerTheErrorNamesTheRunThatWasStarted() {
+    Map<String, Object> proposal = proposal("unanswered", "wait_seconds", 0);
+    sandbox.killWorker();
+    String refused;
+    try {
+      refused = refusal(HOLMES, "propose", proposal);
+    } finally {
+      sandbox.startWorker();
+    }
+
+    JsonNode again = call(HOLMES, "propose", proposal("unanswered", "wait_seconds", 25));
+
+    String run = again.at("/structuredContent/run").asText();
+    assertThat(refused).startsWith("TSK503: the run " + run + " has been started");
+    assertThat(again.at("/structuredContent/joined").asBoolean()).isTrue();
+  }
+
+  @Test
   void itNamesAMemberThatItActsForAndHasNoMoreRightsThanThatOne() {
     assertThat(refusal(HELPER, "propose", proposal("n", "target", "prod-a")))
         .contains("send as \"member\"", "hanako, jiro");
@@ -198,7 +216,8 @@ final class AgentIT {
             .mapToObj(i -> call(FLOOD, "propose", proposal("node-" + i, "wait_seconds", 0)))
             .toList();
 
-    assertThat(results.subList(0, 3)).noneMatch(result -> result.path("isError").asBoolean());
+    assertThat(results.subList(0, 3))
+        .allMatch(it -> !it.path("isError").asBoolean() || it.toString().contains("been started"));
     assertThat(results.subList(3, 1_000))
         .allSatisfy(result -> assertThat(result.toString()).contains("TSK349", "again in"));
   }

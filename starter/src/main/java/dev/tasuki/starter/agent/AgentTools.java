@@ -121,20 +121,37 @@ final class AgentTools {
 
   private ObservedAnswers.Run start(Person agent, ToolInput in, Mode mode) {
     StartAnswer started = starts.start(agent, in.optional("member"), request(agent, in, mode));
-    return settled(agent, started.id(), in, started.joined());
+    try {
+      return settled(agent, started.id(), in, started.joined());
+    } catch (RunbookException e) {
+      if (!e.error().category().passing()) {
+        throw e;
+      }
+      throw new RunbookException(e.error(), Text.of("agent.started", started.id(), e.text()), e);
+    }
   }
 
   /** The run once it has ended or needs somebody, or when the agent's time is up. */
   private ObservedAnswers.Run settled(Person agent, String id, ToolInput in, boolean joined) {
     Instant until = clock.instant().plus(in.patience());
-    RunView view = runs.page(agent, id).view();
-    while (!view.state().ended()
-        && view.questions().size() + view.forms().size() + view.held().size() == 0
-        && clock.instant().isBefore(until)) {
-      Uninterruptibles.sleepUninterruptibly(BETWEEN_LOOKS);
-      view = runs.page(agent, id).view();
-    }
+    RunView view =
+        WorkerPoll.until(
+            () -> runs.page(agent, id).view(), AgentTools::isSettled, () -> pauseBefore(until));
     return ObservedAnswers.Run.of(view, joined);
+  }
+
+  private static boolean isSettled(RunView view) {
+    return view.state().ended()
+        || view.questions().size() + view.forms().size() + view.held().size() > 0;
+  }
+
+  /** False, without a pause, once that time has come. */
+  private boolean pauseBefore(Instant until) {
+    if (!clock.instant().isBefore(until)) {
+      return false;
+    }
+    Uninterruptibles.sleepUninterruptibly(BETWEEN_LOOKS);
+    return true;
   }
 
   private ObservedAnswers.Open open(Person agent) {
