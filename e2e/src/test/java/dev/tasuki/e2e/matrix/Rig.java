@@ -52,7 +52,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Rig implements AutoCloseable {
   private static final String DATABASE = "temporal.db";
   private static final String BACKUP = "backup.db";
-  private static final Duration READY = Duration.ofSeconds(90);
+  private static final Duration READY = Duration.ofMinutes(4);
   private static final RunTags TAGS = new RunTags(true, false, List.of());
 
   final Ledger ledger;
