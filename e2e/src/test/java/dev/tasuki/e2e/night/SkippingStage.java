@@ -49,7 +49,7 @@ import java.util.stream.Stream;
  * here: worker and starter are closed, and new ones know only what Temporal has.
  */
 final class SkippingStage implements NightStage, AutoCloseable {
-  private static final String SECRET = "secret-of-the-night";
+  static final String SECRET = "secret-of-the-night";
 
   private final int temporalPort = Ports.free();
   private final SkippingServer temporal = new SkippingServer(temporalPort);

@@ -33,6 +33,7 @@ import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.state.CommandBounds;
 import jakarta.inject.Singleton;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -47,6 +48,9 @@ import java.util.stream.Stream;
  */
 @Singleton
 public final class Incidents {
+  /** Covers several attempts. An incident that has no channel by then may never get one. */
+  private static final Duration CHANNEL_WITHIN = Duration.ofMinutes(5);
+
   private final TemporalIncidents temporal;
   private final Runs runs;
   private final Absences absences;
@@ -234,17 +238,63 @@ public final class Incidents {
         .toList();
   }
 
-  /** The id of the incident whose channel in Slack this is. */
+  /**
+   * The id of the incident whose channel in Slack this is. Outside its incident, a run of a
+   * restricted one would be shown to everybody and a run of a drill would be real; so where that
+   * may be so, it refuses.
+   *
+   * @throws RunbookException {@code NOT_ALLOWED}, {@code INCIDENT_REFUSED}, {@code NO_WORKER}
+   */
   public Optional<String> inChannel(Person person, String channel) {
-    return listed(person)
-        .filter(one -> !channel.isEmpty() && one.channel().equals(channel))
-        .map(ListedIncident::id)
-        .findFirst();
+    if (channel.isEmpty()) {
+      return Optional.empty();
+    }
+    List<ListedIncident> all = temporal.listed().reversed();
+    Optional<ListedIncident> known =
+        all.stream().filter(one -> one.channel().equals(channel)).findFirst();
+    if (known.isEmpty()) {
+      return inNewChannel(person, channel, all);
+    }
+    if (!mayKnow(person, known.get()) && isSetApart(known.get())) {
+      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("incident.channel-of-others"));
+    }
+    return known.filter(one -> mayKnow(person, one)).map(ListedIncident::id);
+  }
+
+  /** Responders are in a channel before its incident knows it, and the register is later still. */
+  private Optional<String> inNewChannel(Person person, String channel, List<ListedIncident> all) {
+    boolean opening = false;
+    for (ListedIncident one : all) {
+      boolean mayBeBehind =
+          one.phase() != IncidentPhase.CLOSED && (one.channel().isEmpty() || isSetApart(one));
+      Optional<IncidentView> view =
+          mayBeBehind && mayKnow(person, one) ? visible(person, one.id()) : Optional.empty();
+      if (view.filter(it -> it.channel().equals(channel)).isPresent()) {
+        return Optional.of(one.id());
+      }
+      opening |= isSetApart(one) && view.filter(this::awaitsChannel).isPresent();
+    }
+    if (opening) {
+      throw new RunbookException(
+          RunbookError.INCIDENT_REFUSED, Text.of("incident.channel-not-yet-known"));
+    }
+    return Optional.empty();
+  }
+
+  private boolean awaitsChannel(IncidentView view) {
+    return view.channel().isEmpty() && view.opened().plus(CHANNEL_WITHIN).isAfter(now());
+  }
+
+  private static boolean isSetApart(ListedIncident one) {
+    return !one.restrictedTo().isEmpty() || one.drill();
   }
 
   private Stream<ListedIncident> listed(Person person) {
-    return temporal.listed().reversed().stream()
-        .filter(one -> one.visibleTo(person) && viewers.mayView(person, one.targets()));
+    return temporal.listed().reversed().stream().filter(one -> mayKnow(person, one));
+  }
+
+  private boolean mayKnow(Person person, ListedIncident one) {
+    return one.visibleTo(person) && viewers.mayView(person, one.targets());
   }
 
   private Instant now() {
