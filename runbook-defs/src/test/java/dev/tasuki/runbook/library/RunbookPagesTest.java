@@ -24,10 +24,11 @@ final class RunbookPagesTest {
   private static final Path PAGES = Path.of("..", "docs", "runbooks");
   private static final Library SHIPPED = Library.load(List.of(), StandardCatalogue.get());
 
-  /** Where a condition compares what names an alert. */
+  /** Where a condition compares what names an alert. Behind a {@code !}, it excludes the alert. */
   private static final Pattern NAMING =
       Pattern.compile(
-          "\\.(?:alertname|name|metric|eventName)(?: == | in |\\.\\w+\\()(\\[[^]]*]|\"[^\"]*\"|'[^']*')");
+          "(?<not>!\\(?[\\w.]+)?\\.(?:alertname|name|metric|eventName)(?: == | in |\\.\\w+\\()"
+              + "(?<names>\\[[^]]*]|\"[^\"]*\"|'[^']*')");
 
   private static final Pattern QUOTED = Pattern.compile("[\"']([^\"']+)[\"']");
 
@@ -89,7 +90,8 @@ final class RunbookPagesTest {
                         NAMING
                             .matcher(trigger.when().text().replaceAll("\\s+", " "))
                             .results()
-                            .flatMap(names -> QUOTED.matcher(names.group(1)).results())
+                            .filter(match -> match.group("not") == null)
+                            .flatMap(match -> QUOTED.matcher(match.group("names")).results())
                             .map(name -> name.group(1)))
                     .map(
                         name ->
