@@ -21,9 +21,11 @@ import org.w3c.dom.NodeList;
 final class VersionsTest {
   private static final Pattern PROPERTY = Pattern.compile("\\$\\{(.+)}");
 
-  /** {@code …/GROUP/ARTIFACT/VERSION/ARTIFACT-VERSION.jar}, as a local repository has it. */
-  private static final Pattern JAR =
-      Pattern.compile("(?:.*/repository)?/(.+)/([^/]+)/([^/]+)/\\2-\\3\\.jar");
+  /**
+   * {@code …/GROUP/ARTIFACT/VERSION/ARTIFACT-VERSION.jar}, as a local repository has it, wherever
+   * that is.
+   */
+  private static final Pattern JAR = Pattern.compile("(.+)/([^/]+)/([^/]+)/\\2-\\3\\.jar");
 
   /** Libraries that share the group of a named one, and have version numbers of their own. */
   private static final Set<String> RELEASED_APART = Set.of("angus-activation");
@@ -36,14 +38,16 @@ final class VersionsTest {
     SortedMap<String, String> others = new TreeMap<>();
     SortedMap<String, String> seen = new TreeMap<>();
     for (MatchResult jar : jars()) {
-      String group = jar.group(1).replace('/', '.');
-      String wanted = named.get(group);
-      if (wanted != null && !RELEASED_APART.contains(jar.group(2))) {
-        seen.put(group, wanted);
-        if (!wanted.equals(jar.group(3))) {
-          others.put(group + ":" + jar.group(2), jar.group(3) + " instead of " + wanted);
-        }
-      }
+      named.forEach(
+          (group, wanted) -> {
+            if (jar.group(1).endsWith("/" + group.replace('.', '/'))
+                && !RELEASED_APART.contains(jar.group(2))) {
+              seen.put(group, wanted);
+              if (!wanted.equals(jar.group(3))) {
+                others.put(group + ":" + jar.group(2), jar.group(3) + " instead of " + wanted);
+              }
+            }
+          });
     }
 
     assertThat(others).isEmpty();
