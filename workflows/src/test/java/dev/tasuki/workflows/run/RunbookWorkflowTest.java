@@ -2,6 +2,7 @@ package dev.tasuki.workflows.run;
 
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.action;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.finish;
+import static dev.tasuki.workflows.interpreter.SampleRunbooks.gated;
 import static dev.tasuki.workflows.interpreter.SampleRunbooks.gatedGroup;
 import static dev.tasuki.workflows.run.memo.Waiting.What.HOLD;
 import static dev.tasuki.workflows.run.memo.Waiting.What.MESSAGE;
@@ -49,6 +50,11 @@ final class RunbookWorkflowTest extends OnTestServer {
       SampleRunbooks.of(
           action("fleet", "look"),
           gatedGroup("act", action("cordon", "cordon"), action("drain", "drain")));
+
+  /** Stays open after its first approval, so that a repeated decision still finds the run. */
+  private static final PinnedRunbook ASKS_TWICE =
+      SampleRunbooks.of(
+          gatedGroup("act", action("cordon", "cordon")), gated(action("drain", "drain")));
 
   private int clicks;
 
@@ -142,7 +148,7 @@ final class RunbookWorkflowTest extends OnTestServer {
 
   @Test
   void aRefusedDecisionTellsWhyByCodeAndLeavesNothing() {
-    WorkflowStub run = start(REPLACE, false);
+    WorkflowStub run = start(ASKS_TWICE, false);
     RunView.Question question = await(run, v -> !v.questions().isEmpty()).questions().getFirst();
     DecisionRecord own = decision(question, REQUESTER);
     assertThat(refusal(catchThrowable(() -> decide(run, own, "a"))))
@@ -168,7 +174,7 @@ final class RunbookWorkflowTest extends OnTestServer {
 
   @Test
   void aDecisionLeftAsASignalCountsByTheSameRulesAndOnce() throws Exception {
-    WorkflowStub run = start(REPLACE, false);
+    WorkflowStub run = start(ASKS_TWICE, false);
     RunView.Question question = await(run, v -> !v.questions().isEmpty()).questions().getFirst();
     DecisionRecord decision = decision(question, HANAKO);
     run.signal(RunOperations.DECIDE_LATER, Signed.unsigned(decision));
@@ -181,7 +187,12 @@ final class RunbookWorkflowTest extends OnTestServer {
     assertThat(refused.questions()).hasSize(1);
     run.signal(RunOperations.DECIDE_LATER, KEYS.signer().sign(decision));
     run.signal(RunOperations.DECIDE_LATER, KEYS.signer().sign(decision));
+    await(run, v -> v.questions().stream().anyMatch(next -> next.gate().equals("drain")));
+    approve(run);
     assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    assertThat(run.query(RunOperations.VIEW, RunView.class).answers())
+        .extracting(RunView.Answered::path)
+        .containsExactly("act", "drain");
     replays();
   }
 
