@@ -19,6 +19,8 @@ import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.protocol.lock.LockAnswer;
 import dev.tasuki.protocol.lock.LockRequest;
+import dev.tasuki.protocol.pause.SwitchWait;
+import dev.tasuki.protocol.pause.SwitchWaits;
 import dev.tasuki.record.Target;
 import dev.tasuki.values.message.Text;
 import io.temporal.activity.Activity;
@@ -119,6 +121,9 @@ public final class ScriptedHandlers implements DynamicActivity {
       LockRequest request = arguments.get(0, LockRequest.class);
       locks.accept(request);
       return new LockAnswer(request.key());
+    }
+    if (name.equals(ActivityNames.SWITCHES)) {
+      return new SwitchWaits(arguments.get(0, SwitchWait.class).run().workflowId());
     }
     if (name.equals(ActivityNames.EVIDENCE)) {
       stored.add(arguments.get(0, EvidenceRequest.class).title());
