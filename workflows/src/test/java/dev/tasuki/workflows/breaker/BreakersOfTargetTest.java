@@ -203,6 +203,7 @@ final class BreakersOfTargetTest {
   }
 
   @Test
+  @Timeout(300) // Hundreds of updates, one after the other.
   void itGoesOnInANewExecutionWithAllThatItRemembers() {
     ask(TARGET, alerts(1, 4));
     String first = known().describe().getExecution().getRunId();
