@@ -190,9 +190,9 @@ final class RunbookWorkflowTest extends OnTestServer {
     await(run, v -> v.questions().stream().anyMatch(next -> next.gate().equals("drain")));
     approve(run);
     assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
-    assertThat(run.query(RunOperations.VIEW, RunView.class).answers())
-        .extracting(RunView.Answered::path)
-        .containsExactly("act", "drain");
+    RunView end = run.query(RunOperations.VIEW, RunView.class);
+    assertThat(end.answers()).extracting(RunView.Answered::path).containsExactly("act", "drain");
+    assertThat(end.notes()).as("the repeated decision is not refused").isEqualTo(refused.notes());
     replays();
   }
 
