@@ -125,13 +125,7 @@ final class Night {
   private void theAlertIsTriagedAndTheSecondPersonAnswers() throws InterruptedException {
     stage.kubernetes().nodeReady(node, false);
     stage.skip(Duration.ofMinutes(2));
-    Barrier page =
-        stage
-            .systems()
-            .hold(request -> request.path().endsWith("/v2/enqueue"), Moment.AFTER_EFFECT);
-    alert("firing");
-    people.await("a page", () -> Optional.of(page).filter(Barrier::reached));
-    stage.crash(page::drop);
+    crashWhileThePageAndTheTicketAreUnconfirmed();
 
     IncidentView opened = people.attend(TITLE);
     assertThat(opened.severity()).isEqualTo(IncidentSeverity.SEV2);
@@ -139,7 +133,10 @@ final class Night {
     assertThat(triaged.runs())
         .extracting(IncidentRun::runbook)
         .contains("incident-initial-response", "node-replace");
-    assertThat(triaged.links()).containsKey("ticket");
+    assertThat(effects("create"))
+        .as("the ticket is found, not opened again")
+        .containsExactly("OPS-1");
+    assertThat(triaged.links().get("ticket")).endsWith("/OPS-1");
     assertThat(texts(triaged, Kind.FACT)).first().asString().contains("Node NotReady", node);
     assertThat(opened.commander()).isPresent();
     assertThat(triaged.unconfirmed()).isTrue();
@@ -148,12 +145,33 @@ final class Night {
     people.message(
         "<@" + stage.person(HANAKO).slackUser() + ">", IncidentButtons.of("acknowledge"));
     people.await(
-        "the second page", () -> Optional.of(pages("page")).filter(keys -> keys.size() > 1));
+        "the second page", () -> Optional.of(effects("page")).filter(keys -> keys.size() > 1));
     stage.skip(Duration.ofMinutes(1));
     people.message(IncidentButtons.of("more"), "*Commander:* hanako (NOT CONFIRMED)");
-    people.acknowledgeInThePager(pages("page").getLast());
+    people.acknowledgeInThePager(effects("page").getLast());
     stage.skip(Duration.ofSeconds(20));
     people.incident("she has answered", it -> it.commandedBy(HANAKO) && !it.unconfirmed());
+  }
+
+  /**
+   * Triage goes on while the page is sent, so it is stopped at a known point too. A crash just
+   * before Jira has the ticket would rightly hold the run until a person answers.
+   */
+  private void crashWhileThePageAndTheTicketAreUnconfirmed() {
+    Barrier page = holdTheAnswerOf("/v2/enqueue");
+    Barrier ticket = holdTheAnswerOf("/issue");
+    alert("firing");
+    people.await("a page", () -> Optional.of(page).filter(Barrier::reached));
+    people.await("a ticket", () -> Optional.of(ticket).filter(Barrier::reached));
+    stage.crash(
+        () -> {
+          page.drop();
+          ticket.drop();
+        });
+  }
+
+  private Barrier holdTheAnswerOf(String path) {
+    return stage.systems().hold(request -> request.path().endsWith(path), Moment.AFTER_EFFECT);
   }
 
   private IncidentView triaged() {
@@ -290,10 +308,10 @@ final class Night {
         .hasSizeLessThanOrEqualTo(1)
         .allMatch(text -> text.startsWith("the page to sre is not confirmed"));
 
-    assertThat(pages("page")).doesNotHaveDuplicates().contains(signed.id() + ":call-1:1:pager");
+    assertThat(effects("page")).doesNotHaveDuplicates().contains(signed.id() + ":call-1:1:pager");
     people.await(
         "each page is resolved",
-        () -> Optional.of(pages("resolve")).filter(keys -> keys.containsAll(pages("page"))));
+        () -> Optional.of(effects("resolve")).filter(keys -> keys.containsAll(effects("page"))));
     assertThat(people.messages()).extracting(ChannelMessage::metadata).doesNotHaveDuplicates();
     assertThat(people.messages("No errors for ten minutes")).hasSize(1);
     assertThat(stage.slack().pinned(signed.channel()))
@@ -303,7 +321,7 @@ final class Night {
     assertThat(stage.slack().channels(stage.person(JIRO).slackUser())).hasSize(2);
   }
 
-  private List<String> pages(String verb) {
+  private List<String> effects(String verb) {
     return stage.systems().effects().effects().stream()
         .filter(effect -> effect.verb().equals(verb))
         .map(Effect::name)
