@@ -42,15 +42,17 @@ public final class Checkups {
   }
 
   /**
-   * The same for who asks only once: what is wrong is looked at again when the others are done, and
-   * the second answer counts. A request that was lost, or a machine that was busy, is no fault.
+   * The same for who asks only once: what is wrong or gave no answer is looked at again when the
+   * others are done, and the second answer counts. A request that was lost, or a machine that was
+   * busy, is no fault.
    */
   public List<Diagnosis> runAndConfirm(List<? extends Checkup> checkups) {
     Map<Checkup, List<Diagnosis>> found = each(checkups);
     found.putAll(
         each(
             found.entrySet().stream()
-                .filter(one -> one.getValue().stream().anyMatch(Diagnosis::wrong))
+                .filter(
+                    one -> one.getValue().stream().anyMatch(it -> it.wrong() || it.unanswered()))
                 .map(Map.Entry::getKey)
                 .toList()));
     return together(found);

@@ -106,6 +106,25 @@ final class CheckupsTest {
   }
 
   @Test
+  void aCheckWithoutAnAnswerIsTriedOnceMoreAndOneThatIsLeftOutIsNot() {
+    Diagnosis unanswered = Diagnosis.unknown("processes", "DEADLINE_EXCEEDED", "run this again");
+    Diagnosis leftOut = Diagnosis.leftOut("slack", "not in this file");
+    List<Diagnosis> found =
+        checkups(Duration.ofSeconds(30))
+            .runAndConfirm(
+                List.of(
+                    answering(unanswered, WELL),
+                    answering(unanswered, unanswered, WELL),
+                    answering(leftOut, WELL)));
+    assertThat(found).containsExactly(WELL, unanswered, leftOut);
+  }
+
+  private static Given answering(Diagnosis... inTurn) {
+    AtomicInteger asked = new AtomicInteger();
+    return new Given(inTurn[0].part(), () -> List.of(inTurn[asked.getAndIncrement()]));
+  }
+
+  @Test
   void whatAPartRefusesIsToldWithItsCode() {
     Given refuses =
         new Given(

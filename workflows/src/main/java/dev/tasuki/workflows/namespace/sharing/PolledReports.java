@@ -37,9 +37,6 @@ final class PolledReports implements ProcessReports {
   /** A process that has not polled for so long has stopped. Temporal lists it for five minutes. */
   private static final Duration SILENT = Duration.ofSeconds(30);
 
-  /** For doctor it is the first call of a new JVM, which is slow on a busy machine. */
-  private static final long ANSWER_SECONDS = 45;
-
   /** A sticky queue has one partition. Of another, Temporal lists only the first one's pollers. */
   private static final TaskQueue QUEUE =
       TaskQueue.newBuilder()
@@ -62,7 +59,6 @@ final class PolledReports implements ProcessReports {
     Instant since = clock.instant().minus(SILENT);
     return stubs
         .blockingStub()
-        .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
         .describeTaskQueue(
             DescribeTaskQueueRequest.newBuilder()
                 .setNamespace(namespace)
