@@ -304,9 +304,14 @@ final class Night {
         .extracting(IncidentEntry::subject)
         .containsExactly(JIRO, HANAKO);
     // A worker in this process outlives its crash long enough to report the answer that was lost.
+    // A killed one may have been sending the first mail, which is reported and not sent again.
     assertThat(texts(signed, Kind.UNDELIVERED))
         .hasSizeLessThanOrEqualTo(1)
-        .allMatch(text -> text.startsWith("the page to sre is not confirmed"));
+        .allMatch(
+            text ->
+                text.startsWith("the page to sre is not confirmed")
+                    || (stage.isReal()
+                        && text.startsWith("whether jiro was reached is not known")));
 
     assertThat(effects("page")).doesNotHaveDuplicates().contains(signed.id() + ":call-1:1:pager");
     people.await(

@@ -14,6 +14,7 @@ import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
 import dev.tasuki.sandbox.kubernetes.KubernetesCluster;
 import dev.tasuki.sandbox.kubernetes.Manifests;
+import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.FakeSlack;
 import dev.tasuki.sandbox.slack.SlackUser;
 import dev.tasuki.sandbox.systems.FakeSystems;
@@ -29,6 +30,8 @@ import io.temporal.api.testservice.v1.TestServiceGrpc;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -224,8 +227,26 @@ final class SkippingStage implements NightStage, AutoCloseable {
     cutOff.run();
     worker.close();
     temporal.forgetTasks();
+    awaitReleased(configuration.worker().managementPort());
+    awaitReleased(configuration.starter().port());
+    awaitReleased(configuration.starter().managementPort());
     worker = worker();
     starter = StarterServer.start(configuration, secrets, runbooks, clock);
+  }
+
+  /** A server that was closed in this process may still have its port for a moment. */
+  private static void awaitReleased(int port) {
+    if (!Await.until(Responders.PATIENCE, () -> canListen(port))) {
+      throw new AssertionError("port " + port + " is not released");
+    }
+  }
+
+  private static boolean canListen(int port) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    } catch (IOException taken) {
+      return false;
+    }
   }
 
   @Override
