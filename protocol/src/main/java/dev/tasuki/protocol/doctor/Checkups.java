@@ -116,7 +116,9 @@ public final class Checkups {
     }
   }
 
-  private static Diagnosis unseen(Checkup checkup, String why) {
-    return new Diagnosis(checkup.part(), checkup.unseen(), why, Optional.empty());
+  private Diagnosis unseen(Checkup checkup, String why) {
+    return checkup.unseen() == Diagnosis.Condition.LEFT_OUT
+        ? Diagnosis.unknown(checkup.part(), why, messages.text("again"))
+        : new Diagnosis(checkup.part(), checkup.unseen(), why, Optional.empty());
   }
 }

@@ -119,6 +119,31 @@ final class CheckupsTest {
     assertThat(found).containsExactly(WELL, unanswered, leftOut);
   }
 
+  @Test
+  void aCheckThatFailsIsUnansweredAlsoWhereThatIsNoFault() {
+    AtomicInteger asked = new AtomicInteger();
+    Checkup fails =
+        new Checkup() {
+          @Override
+          public String part() {
+            return "processes";
+          }
+
+          @Override
+          public Condition unseen() {
+            return Condition.LEFT_OUT;
+          }
+
+          @Override
+          public List<Diagnosis> look() {
+            throw new IllegalStateException("attempt " + asked.incrementAndGet());
+          }
+        };
+    Diagnosis found = checkups(Duration.ofSeconds(30)).runAndConfirm(List.of(fails)).getFirst();
+    assertThat(found.unanswered()).isTrue();
+    assertThat(found.line()).endsWith("attempt 2; run this again");
+  }
+
   private static Given answering(Diagnosis... inTurn) {
     AtomicInteger asked = new AtomicInteger();
     return new Given(inTurn[0].part(), () -> List.of(inTurn[asked.getAndIncrement()]));
