@@ -127,9 +127,17 @@ public record Recovery(
     return SampleAlert.nodeNotReady(sandbox.clusterName(), node, status, since, annotations);
   }
 
-  /** Sends the alert; the id of the one run that it means. */
+  /** Sends the alert, again after a 503 as Alertmanager does; the id of the run that it means. */
   public String alert() {
-    StarterApi.Answer answer = sandbox.sendAlert(body("firing"));
+    AtomicReference<StarterApi.Answer> last = new AtomicReference<>();
+    var _ =
+        Await.until(
+            PATIENCE,
+            () -> {
+              last.set(sandbox.sendAlert(body("firing")));
+              return last.get().status() != 503;
+            });
+    StarterApi.Answer answer = last.get();
     assertThat(answer.status()).as(answer.body()).isEqualTo(202);
     return runs(answer).getFirst();
   }
