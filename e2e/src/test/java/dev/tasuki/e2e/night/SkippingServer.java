@@ -24,8 +24,6 @@ import io.temporal.api.workflowservice.v1.RespondWorkflowTaskFailedRequest;
 import io.temporal.internal.testservice.GRPCServerHelper;
 import io.temporal.internal.testservice.TestServicesStarter;
 import java.io.IOException;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -33,13 +31,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Temporal's test server on a port, with two differences from the real one evened out. It sends
+ * Temporal's test server on a port, with three differences from the real one evened out. It sends
  * queries to the sticky queue of a worker that is gone, for ever; so here each worker takes over
  * that queue of the one before. And in this night its own skipping comes to a halt with no task
- * under way; so its clock is moved from here, whenever no worker has a task.
+ * under way; so its clock is moved from here, whenever no worker has a task. The third is {@link
+ * FiredTimers}.
  */
 final class SkippingServer implements ServerInterceptor, AutoCloseable {
   private final TestServicesStarter services = new TestServicesStarter(true, 0);
+  private final FiredTimers firedTimers = new FiredTimers(services.getWorkflowService());
   private final Set<ByteString> taken = ConcurrentHashMap.newKeySet();
   private final AtomicLong changes = new AtomicLong();
   private final Server server;
@@ -64,11 +64,23 @@ final class SkippingServer implements ServerInterceptor, AutoCloseable {
           }
         };
     return new SimpleForwardingServerCallListener<>(next.startCall(watched, headers)) {
+      private Object request = "";
+
       @Override
       @SuppressWarnings("unchecked") // A request keeps its type.
-      public void onMessage(Q request) {
-        note(request);
-        super.onMessage((Q) rewritten(request));
+      public void onMessage(Q message) {
+        note(message);
+        request = rewritten(message);
+        super.onMessage((Q) request);
+      }
+
+      @Override
+      public void onHalfClose() {
+        if (request instanceof RespondWorkflowTaskCompletedRequest done) {
+          firedTimers.complete(done, super::onHalfClose);
+        } else {
+          super.onHalfClose();
+        }
       }
     };
   }
@@ -118,15 +130,8 @@ final class SkippingServer implements ServerInterceptor, AutoCloseable {
   }
 
   private void move(Duration time) {
-    try {
-      Field field = TestServicesStarter.class.getDeclaredField("selfAdvancingTimer");
-      field.setAccessible(true);
-      Method skip = field.getType().getMethod("skip", Duration.class);
-      skip.setAccessible(true);
-      skip.invoke(field.get(services), time);
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("the test server keeps its clock elsewhere now", e);
-    }
+    var _ =
+        ServerInternals.call(ServerInternals.field(services, "selfAdvancingTimer"), "skip", time);
   }
 
   private void note(Object message) {
