@@ -121,12 +121,17 @@ public final class Reads {
             .isPresent()) {
       return Stream.empty();
     }
-    // Until it runs again, its present log is that of the run that ended.
-    return container.running()
-            && container.restarts() > 0
-            && situation.within(Duration.ofHours(1), container.ended())
+    return needsPreviousLog(pod, container)
         ? Stream.of(pod.log(container, false), pod.log(container, true))
         : Stream.of(pod.log(container, false));
+  }
+
+  /** Until a container runs again, its present log is that of the run that ended. */
+  private boolean needsPreviousLog(Pod pod, Container container) {
+    if (container.running()) {
+      return container.restarts() > 0 && situation.within(Duration.ofHours(1), container.ended());
+    }
+    return situation.cluster().restartedWhileRead(pod, container);
   }
 
   /** What only matters for a workload that shows a failure. */

@@ -52,21 +52,46 @@ public record Failure(Situation situation, Workload workload, Pod pod, Container
   /** The last error that the container logged, or else its last line. */
   public Optional<String> lastWords() {
     List<LogLine> earlier = cluster().log(pod, container, true);
+    if (presentLogIsOfALaterRun() && !earlier.isEmpty()) {
+      return lastError(earlier).or(() -> lastLine(earlier));
+    }
     List<LogLine> present = cluster().log(pod, container, false);
-    boolean diedBefore = container.running() && container.end().isPresent();
-    List<String> lines =
-        (present.isEmpty() || (diedBefore && !earlier.isEmpty()) ? earlier : present)
-            .reversed().stream().map(LogLine::text).toList();
-    return lines.stream()
+    if (previousLogIsMissing()) {
+      return lastError(present);
+    }
+    List<LogLine> lines = present.isEmpty() ? earlier : present;
+    return lastError(lines).or(() -> lastLine(lines));
+  }
+
+  private boolean presentLogIsOfALaterRun() {
+    return (container.running() && container.end().isPresent())
+        || cluster().restartedWhileRead(pod, container);
+  }
+
+  /** It was needed and could not be read, as when the runtime has dropped that container. */
+  private boolean previousLogIsMissing() {
+    String key = pod.log(container, true).key();
+    return presentLogIsOfALaterRun()
+        && cluster().snapshot().unread().stream().anyMatch(unread -> unread.what().equals(key));
+  }
+
+  private static Optional<String> lastError(List<LogLine> lines) {
+    return lines.reversed().stream()
         .limit(20)
+        .map(LogLine::text)
         .filter(line -> ErrorKind.of(line).isPresent())
-        .findFirst()
-        .or(() -> lines.stream().findFirst());
+        .findFirst();
+  }
+
+  private static Optional<String> lastLine(List<LogLine> lines) {
+    return lines.isEmpty() ? Optional.empty() : Optional.of(lines.getLast().text());
   }
 
   /** Never says that there is no log if it could not be read. */
   public Text log() {
-    boolean read = cluster().snapshot().logs().containsKey(pod.log(container, false).key());
+    boolean read =
+        cluster().snapshot().logs().containsKey(pod.log(container, false).key())
+            && !previousLogIsMissing();
     return lastWords()
         .map(line -> Text.of("diagnosis.last-words", Phrases.quoted(line)))
         .orElseGet(() -> read ? Text.of("diagnosis.log-empty") : Text.of("diagnosis.log-unread"));

@@ -78,6 +78,26 @@ public final class Cluster {
     return events(about.namespace()).filter(event -> event.isAbout(about));
   }
 
+  /**
+   * Whether the kubelet may have restarted a container after its status was read and before its log
+   * was. That log is then of a run that has only begun, and does not say why the last one ended.
+   */
+  public boolean restartedWhileRead(Pod pod, Container container) {
+    List<LogLine> present = snapshot.logs().get(pod.log(container, false).key());
+    if (present == null || container.running() || container.end().isEmpty()) {
+      return false;
+    }
+    if (pod.resource().text("/spec/restartPolicy").equals("Never") && !container.sidecar()) {
+      return false;
+    }
+    if (present.isEmpty()) {
+      // A container that has just ended for the first time has no previous log to ask for.
+      return !container.waiting().isEmpty();
+    }
+    // The kubelet reports the end in whole seconds.
+    return present.getFirst().at().isAfter(container.ended().plusSeconds(1));
+  }
+
   public List<LogLine> log(Pod pod, Container container, boolean previous) {
     return snapshot.logs().getOrDefault(pod.log(container, previous).key(), List.of());
   }
