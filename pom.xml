@@ -11,7 +11,10 @@
 
   <!-- In the order of the arrows: nothing imports upwards (docs/develop/architecture.md). -->
   <modules>
+    <module>texts</module>
     <module>values</module>
+    <module>testing</module>
+    <module>checks</module>
     <module>catalogue</module>
     <module>diagnosis</module>
     <module>runs</module>
@@ -71,25 +74,31 @@
     <subethasmtp.version>7.2.2</subethasmtp.version>
     <picocli.version>4.7.7</picocli.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <error-prone.version>2.52.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
     <junit.version>5.14.1</junit.version>
     <assertj.version>3.27.6</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <!-- The last one on Jackson 2. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <google-java-format.version>1.33.0</google-java-format.version>
-    <annotation.processing>full</annotation.processing>
+    <!-- From 3.6 on, it can share test classes among JVMs that are newer than Maven's own. -->
+    <surefire.version>3.6.1</surefire.version>
     <skipITs>false</skipITs>
-    <!-- JVMs that share the test classes of a module; for tests with servers, each has a sandbox of its own. -->
-    <test.forks>2</test.forks>
-    <it.forks>3</it.forks>
+    <!-- The integration tests of "mvn verify": the shipped runbooks' tests, the replays and the main job. The profile "integration" has all others. -->
+    <first-tier.its>**/ShippedRunbookTestsIT.java,**/TwoJvmsIT.java,**/MainJobIT.java</first-tier.its>
+    <included.its>${first-tier.its}</included.its>
+    <excluded.its>**/*$*</excluded.its>
+    <!-- How long a test method may take on an idle machine before it counts as hanging. -->
+    <test.watchdog>PT3M</test.watchdog>
+    <it.watchdog>PT10M</it.watchdog>
+    <!-- JVMs that share the test classes of a module. Each must warm up by itself, so only the large modules have more. -->
+    <test.forks>1</test.forks>
+    <it.forks>2</it.forks>
     <tasuki.kill-matrix>false</tasuki.kill-matrix>
     <tasuki.model.runbooks>50</tasuki.model.runbooks>
     <tasuki.browser>false</tasuki.browser>
     <tasuki.pictures>${project.build.directory}/pictures</tasuki.pictures>
-    <!-- Tests start JVMs and servers of their own beside this one, on two cores. One that hangs fails, and shows its threads. -->
-    <test.jvm>-Djunit.jupiter.execution.timeout.default=15m -Djunit.jupiter.execution.timeout.threaddump.enabled=true -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</test.jvm>
+    <!-- Tests start JVMs and servers of their own beside this one, on two cores. -->
+    <test.jvm>-Djunit.jupiter.extensions.autodetection.enabled=true -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -132,7 +141,17 @@
       </dependency>
       <dependency>
         <groupId>dev.tasuki</groupId>
+        <artifactId>texts</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
         <artifactId>values</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.tasuki</groupId>
+        <artifactId>testing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -417,6 +436,10 @@
           <version>3.6.2</version>
         </plugin>
         <plugin>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.2.0</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
         </plugin>
@@ -473,39 +496,14 @@
           <version>3.15.0</version>
           <configuration>
             <parameters>true</parameters>
-            <proc>${annotation.processing}</proc>
+            <proc>none</proc>
             <showWarnings>true</showWarnings>
             <annotationProcessorPathsUseDepMgmt>true</annotationProcessorPathsUseDepMgmt>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
             <compilerArgs>
               <!-- processing: warns of every annotation that no processor claims; classfile, path: of other people's jars. -->
               <arg>-Xlint:all,-processing,-classfile,-path</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <!-- For the javac of a toolchain. On JDK 25 it runs inside Maven (.mvn/jvm.config), which saves a third of the time. -->
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
@@ -517,9 +515,9 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>${surefire.version}</version>
           <configuration>
-            <argLine>${test.jvm}</argLine>
+            <argLine>${test.jvm} -Dtasuki.watchdog=${test.watchdog}</argLine>
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables>
               <!-- ArchUnit reads no classes of libraries: its rules need their names only. -->
@@ -531,12 +529,17 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>${surefire.version}</version>
           <configuration>
-            <!-- In a thread of its own, a test fails at its time limit even if it ignores the interrupt. -->
-            <argLine>${test.jvm} -Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD -Dtasuki.fork=${surefire.forkNumber} -Djdk.http.auth.tunneling.disabledSchemes=</argLine>
+            <argLine>${test.jvm} -Dtasuki.watchdog=${it.watchdog} -Dtasuki.fork=${surefire.forkNumber} -Djdk.http.auth.tunneling.disabledSchemes=</argLine>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>${it.forks}</forkCount>
+            <includes>
+              <include>${included.its}</include>
+            </includes>
+            <excludes>
+              <exclude>${excluded.its}</exclude>
+            </excludes>
             <runOrder>alphabetical</runOrder>
             <environmentVariables>
               <!-- Temporal and the control plane collect garbage less often: more memory, less processor time. -->
@@ -590,6 +593,22 @@
         <artifactId>maven-compiler-plugin</artifactId>
       </plugin>
       <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <!-- What .ci/lint compiles against. -->
+          <execution>
+            <id>classpath-of-tests</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/tests.classpath</outputFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
       </plugin>
       <plugin>
@@ -628,71 +647,26 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The root is built first, so that Go works beside everything that comes before the tests on a control plane. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <inherited>false</inherited>
-        <executions>
-          <execution>
-            <id>control-plane-ahead</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <executable>${project.basedir}/tools/kubernetes/ahead</executable>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- Most of the time of a compilation. -->
+    <!-- The second tier: the integration tests that "mvn verify" leaves out, in place of its tests. .ci/run runs both. -->
     <profile>
-      <id>error-prone</id>
-      <activation>
-        <property>
-          <name>!error-prone.skip</name>
-        </property>
-      </activation>
-      <!-- Checks for libraries that we do not use: each looks at every call all the same. -->
+      <id>integration</id>
       <properties>
-        <unused.android>-Xep:AndroidInjectionBeforeSuper:OFF -Xep:BundleDeserializationCast:OFF -Xep:FragmentInjection:OFF -Xep:FragmentNotInstantiable:OFF -Xep:IsLoggableTagLength:OFF -Xep:MislabeledAndroidString:OFF -Xep:ParcelableCreator:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:WakelockReleasedDangerously:OFF</unused.android>
-        <unused.auto-value>-Xep:AutoValueBoxedValues:OFF -Xep:AutoValueBuilderDefaultsInConstructor:OFF -Xep:AutoValueConstructorOrderChecker:OFF -Xep:AutoValueFinalMethods:OFF -Xep:AutoValueImmutableFields:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:DoNotMockAutoValue:OFF</unused.auto-value>
-        <unused.flogger>-Xep:FloggerArgumentToString:OFF -Xep:FloggerFormatString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF -Xep:FloggerPerWithoutRateLimit:OFF -Xep:FloggerSplitLogStatement:OFF -Xep:FloggerStringConcatenation:OFF</unused.flogger>
-        <unused.joda>-Xep:JodaConstructors:OFF -Xep:JodaDateTimeConstants:OFF -Xep:JodaDurationWithMillis:OFF -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF -Xep:JodaPlusMinusLong:OFF -Xep:JodaTimeConverterManager:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF</unused.joda>
-        <unused.mockito>-Xep:DirectInvocationOnMock:OFF -Xep:DoNotMock:OFF -Xep:MockIllegalThrows:OFF -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF -Xep:StaticMockMember:OFF</unused.mockito>
-        <unused.truth>-Xep:ChainedAssertionLosesContext:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:ShouldHaveEvenArgs:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF -Xep:TruthGetOrDefault:OFF -Xep:TruthIncompatibleType:OFF</unused.truth>
-        <unused.its-own>-Xep:ASTHelpersSuggestions:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:TreeToString:OFF -Xep:TypeEquals:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF</unused.its-own>
-        <unused.others>-Xep:AsyncCallableReturnsNull:OFF -Xep:AsyncFunctionReturnsNull:OFF -Xep:FutureTransformAsync:OFF -Xep:ForOverride:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:RxReturnValueIgnored:OFF -Xep:SwigMemoryLeak:OFF -Xep:LiteProtoToString:OFF -Xep:LiteEnumValueOf:OFF</unused.others>
+        <included.its>**/*IT.java</included.its>
+        <excluded.its>${first-tier.its}</excluded.its>
       </properties>
       <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true ${unused.android} ${unused.auto-value} ${unused.flogger} ${unused.joda} ${unused.mockito} ${unused.truth} ${unused.its-own} ${unused.others}</arg>
-                </compilerArgs>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-    <!-- A compilation for its checks alone, which does not disturb a build that runs meanwhile; .ci/run. -->
-    <profile>
-      <id>beside</id>
-      <properties>
-        <annotation.processing>none</annotation.processing>
-      </properties>
-      <build>
-        <directory>${project.basedir}/target/beside</directory>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+        </plugins>
       </build>
     </profile>
     <!-- The long tests in full instead of a sample. .ci/long runs them in parts. -->
@@ -701,6 +675,7 @@
       <properties>
         <tasuki.kill-matrix>true</tasuki.kill-matrix>
         <tasuki.model.runbooks>3000</tasuki.model.runbooks>
+        <it.watchdog>PT40M</it.watchdog>
       </properties>
     </profile>
     <!-- The Web UI in a real Chromium; tools/pictures keeps what it saw. -->
@@ -750,7 +725,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- google-java-format parses with the javac that Maven runs on; one older than 21 cannot read our sources. .ci/run uses 25. -->
+    <!-- google-java-format parses with the javac that Maven runs on; one older than 21 cannot read our sources. .ci/lint uses 25. -->
     <profile>
       <id>format</id>
       <activation>
@@ -770,29 +745,16 @@
                 <removeUnusedImports/>
               </java>
             </configuration>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <phase>verify</phase>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>
     </profile>
-    <!-- Finds a JDK 25 where Maven runs on an older one. Only there, since the plugin is not marked as safe for "-T". -->
+    <!-- Finds a JDK 25 where Maven runs on an older one. Only there, since Maven warns that the plugin is not marked as safe for "-T". -->
     <profile>
       <id>toolchain</id>
       <activation>
         <jdk>(,25)</jdk>
       </activation>
-      <!-- To share classes among several JVMs, Maven would load them itself, and an older Java cannot. -->
-      <properties>
-        <test.forks>1</test.forks>
-        <it.forks>1</it.forks>
-      </properties>
       <build>
         <plugins>
           <plugin>

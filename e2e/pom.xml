@@ -11,6 +11,11 @@
   <artifactId>e2e</artifactId>
   <description>Tests over everything, on a real Temporal server.</description>
 
+  <properties>
+    <!-- Each has a sandbox. With the one JVM of activities-tests beside them, two cores are full. -->
+    <it.forks>3</it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>
@@ -47,14 +52,6 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Only for the order of the build: two cores do not bear both modules' servers at once. -->
-      <groupId>dev.tasuki</groupId>
-      <artifactId>activities-tests</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- Only for ArchitectureTest. -->
       <groupId>dev.tasuki</groupId>
       <artifactId>bench</artifactId>
@@ -64,6 +61,11 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>testing</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -131,18 +133,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Where the profile "toolchain" of the root is not active. -->
-    <profile>
-      <id>forks</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <!-- These tests wait for timers more than for the processor. With five on two cores, workers answer too late. -->
-        <it.forks>4</it.forks>
-      </properties>
-    </profile>
-  </profiles>
 </project>

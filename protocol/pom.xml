@@ -16,6 +16,11 @@
       <groupId>dev.tasuki</groupId>
       <artifactId>runbook-defs</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -11,6 +11,10 @@
   <artifactId>sandbox</artifactId>
   <description>Everything on one machine: Temporal server, worker, starter and fakes of external systems.</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>
@@ -80,13 +84,15 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-      </plugin>
       <plugin>
         <!-- The fixtures that activities-tests uses too. Empty where tests are skipped. -->
         <artifactId>maven-jar-plugin</artifactId>

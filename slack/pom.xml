@@ -16,5 +16,10 @@
       <groupId>dev.tasuki</groupId>
       <artifactId>protocol</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

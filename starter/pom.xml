@@ -11,6 +11,10 @@
   <artifactId>starter</artifactId>
   <description>The Micronaut application that users, alerts and systems reach: authenticates, starts, decides, shows runs.</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>
@@ -96,6 +100,11 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.tasuki</groupId>
+      <artifactId>testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -119,19 +128,47 @@
           </execution>
         </executions>
       </plugin>
+      <!-- jte writes every file anew. One that is unchanged gets its time back, or each build would compile this module and all after it. -->
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>unchanged-templates</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="generated" value="${project.build.directory}/generated-sources/jte"/>
+                <property name="seen" value="${project.build.directory}/templates-seen"/>
+                <copy todir="${seen}" overwrite="true">
+                  <fileset dir="${generated}">
+                    <different targetdir="${seen}" ignoreFileTimes="true"/>
+                  </fileset>
+                </copy>
+                <touch verbose="false">
+                  <fileset dir="${seen}">
+                    <present targetdir="${generated}"/>
+                  </fileset>
+                  <globmapper from="*" to="${generated}/*"/>
+                </touch>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <annotationProcessorPaths combine.children="append">
+          <proc>full</proc>
+          <annotationProcessorPaths>
             <path>
               <groupId>io.micronaut</groupId>
               <artifactId>micronaut-inject-java</artifactId>
             </path>
           </annotationProcessorPaths>
         </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>

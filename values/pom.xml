@@ -36,5 +36,11 @@
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
     </dependency>
+    <dependency>
+      <!-- Nothing is compiled against it, so a reworded sentence compiles nothing again. -->
+      <groupId>dev.tasuki</groupId>
+      <artifactId>texts</artifactId>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -42,11 +42,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All sources, storms and bad posts, on one sandbox. In full size with {@code -Pkill-matrix}. */
-@Timeout(900)
 final class AlertSourcesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -20,13 +20,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node is replaced; an auditor reads of it with the command line and a copy of the journal. */
 @ExtendWith(SharedSandbox.class)
-@Timeout(600)
 final class AuditIT {
   private static String tasuki(int code, Object... arguments) {
     Cli.Said said = Cli.run(Stream.of(arguments).map(Object::toString).toList());

@@ -18,11 +18,9 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An installation without Slack, whose only chat is the incoming webhook of Teams. */
-@Timeout(600)
 @OnlyInKillMatrix
 final class ChatWebhookIT {
   private static final String SIGNATURE = "sig=planted-signature";

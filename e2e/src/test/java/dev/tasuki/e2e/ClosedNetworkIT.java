@@ -35,14 +35,12 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Worker, starter and command line in a network namespace whose only way out is a real proxy with a
  * login. They know it from {@code HTTPS_PROXY} alone, and only the proxy resolves the servers.
  */
-@Timeout(1200)
 @OnlyInKillMatrix
 final class ClosedNetworkIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);

@@ -17,13 +17,11 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Critical alerts without a runbook of their own. The configured Alertmanager lists none of them.
  */
-@Timeout(600)
 final class CriticalAlertsIT {
   @TempDir private static Path folder;
   @AutoClose private static Sandbox sandbox;

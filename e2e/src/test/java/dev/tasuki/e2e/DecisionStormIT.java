@@ -17,12 +17,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Decisions on one gate, from fifty threads at once: 200, and 1,000 with {@code -Pkill-matrix}. */
 @ExtendWith(SharedSandbox.class)
-@Timeout(900)
 final class DecisionStormIT {
   private static final int THREADS = 50;
 

@@ -35,13 +35,11 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a team runs before its first runbook: {@code tasuki setup} and {@code tasuki doctor}. */
 @ExtendWith(SharedSandbox.class)
-@Timeout(600)
 final class DoctorIT {
   private static final String TOKEN = "xoxb-of-this-test";
   private static final long THREE_DAYS = 3L * 24 * 60 * 60;

@@ -25,11 +25,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A drill from its file to its score and report, on real parts, as users type it. */
-@Timeout(1200)
 @OnlyInKillMatrix
 final class DrillIT {
   @TempDir Path folder;

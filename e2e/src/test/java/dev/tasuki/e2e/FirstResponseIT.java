@@ -23,13 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * One run with every probe, all knowledge and every way to users, in which two answers are lost.
  */
-@Timeout(600)
 final class FirstResponseIT {
   private static final String CALL = "connect:StartOutboundVoiceContact";
   private static final String MAIL = "sesv2:SendEmail";

@@ -30,7 +30,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * nothing changes at the fakes, and each attempt is on record.
  */
 @ExtendWith(SharedSandbox.class)
-@Timeout(600)
 final class ForgeryIT {
   private static final String FOREIGN = "foreign";
 

@@ -21,12 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a freeze promises, on real parts, counted at fakes. */
 @ExtendWith(SharedSandbox.class)
-@Timeout(600)
 final class FreezesIT {
   private static final String DECLARED = "db-migration";
   private static final String CALENDAR = "year-end";

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
  * What others have written into objects of a real cluster reaches users by Slack, the command line
  * and, under the profile {@code browser}, Temporal's Web UI: as text, and nothing more.
  */
-@Timeout(600)
 @ExtendWith(NeedsAControlPlane.class)
 final class HostileRunIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);

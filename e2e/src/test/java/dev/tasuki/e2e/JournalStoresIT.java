@@ -31,10 +31,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.regions.Region;
@@ -42,7 +40,6 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /** Three writers at once on a real PostgreSQL, and on moto's S3. */
-@Timeout(600)
 final class JournalStoresIT {
   private final SigningKeys keys = SigningKeys.make("j");
   private final Secrets secrets = Secrets.of(Map.of("KEY", keys.privateText(), "SECRET", "writer"));
@@ -137,7 +134,7 @@ final class JournalStoresIT {
                               Stream.of(shared, shared.once(UUID.randomUUID().toString()))
                                   .map(writer::report))
                       .toArray(CompletableFuture<?>[]::new))
-              .get(1, TimeUnit.MINUTES);
+              .get();
           betweenRounds.happen();
         }
       } finally {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * costs the time of one.
  */
 @ExtendWith(SharedSandbox.class)
-@Timeout(600)
 final class KillIT {
   /** Where a run stands when the kill hits. */
   private enum At {

@@ -5,12 +5,10 @@ import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.kubernetes.Manifests;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The expressions of a shipped runbook cope with the lists of a large cluster. */
-@Timeout(600)
 @OnlyInKillMatrix
 final class LargeClusterIT {
   /** Comparing each node with each takes more rounds than an expression has. */

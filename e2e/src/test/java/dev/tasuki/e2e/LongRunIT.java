@@ -16,11 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a server to which every history is long: to users, its executions are one run. */
-@Timeout(600)
 @OnlyInKillMatrix
 final class LongRunIT {
   /** Events; the shipped recovery takes a good hundred. */

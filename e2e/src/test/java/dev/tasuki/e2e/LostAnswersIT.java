@@ -29,7 +29,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
  * A run of ten hands on a real control plane, and their undo, in which the answer to every change
  * is lost once and the worker is killed both ways: each change happens once all the same.
  */
-@Timeout(900)
 @ExtendWith(NeedsAControlPlane.class)
 final class LostAnswersIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * A runbook of several hands on a real control plane: applied, scaled, resized and restarted under
  * one approval and a killed worker, and taken back since it did not help.
  */
-@Timeout(600)
 @ExtendWith(NeedsAControlPlane.class)
 @OnlyInKillMatrix
 final class ManyHandlersIT {

@@ -17,12 +17,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** So many locks that their runs are looked up together, and that Slack needs a second page. */
-@Timeout(600)
 @OnlyInKillMatrix
 final class ManyLocksIT {
   private static final int LOCKS = 16;

@@ -26,11 +26,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rules and dashboards of {@code deploy/monitoring} against the metrics that processes print. */
-@Timeout(600)
 @OnlyInKillMatrix
 final class MonitoringIT {
   private static final Path MONITORING =

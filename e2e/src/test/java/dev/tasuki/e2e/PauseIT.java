@@ -25,12 +25,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What a pause promises, counted at fakes that survive. */
 @ExtendWith(SharedSandbox.class)
-@Timeout(600)
 final class PauseIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 

@@ -20,7 +20,6 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  * What {@code tasuki permissions} says of a runbook is enough for it on a real control plane, and
  * none of it is too much.
  */
-@Timeout(600)
 @ExtendWith(NeedsAControlPlane.class)
 @OnlyInKillMatrix
 final class PermissionsIT {

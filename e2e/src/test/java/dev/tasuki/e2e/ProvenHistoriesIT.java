@@ -41,7 +41,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +49,6 @@ import org.junit.jupiter.api.io.TempDir;
  * database and payload store are written to, each for another run. Then everything starts again
  * with a new key, and with encryption.
  */
-@Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ProvenHistoriesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -20,12 +20,10 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole runs on a real control plane, whose API goes wrong and whose worker dies. */
-@Timeout(600)
 @ExtendWith(NeedsAControlPlane.class)
 @OnlyInKillMatrix
 final class RealClusterIT {

@@ -29,12 +29,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** tasuki.yml and who is on call change under a worker and a starter that keep running. */
-@Timeout(400)
 @OnlyInKillMatrix
 final class ReloadIT {
   private static final String SCHEDULES =

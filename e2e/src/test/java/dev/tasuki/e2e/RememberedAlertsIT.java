@@ -13,12 +13,10 @@ import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What is remembered of alerts, on real parts. */
 @ExtendWith(SharedSandbox.class)
-@Timeout(600)
 final class RememberedAlertsIT {
   private static final Duration SOON = Duration.ofMinutes(1);
   private static final String NOTHING = "Nothing was started";

@@ -7,11 +7,9 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SharedSandbox.class)
-@Timeout(600)
 final class ReplacedNodeIT {
   @Test
   void anApprovalOfANodeDoesNotCoverAnotherOneOfTheSameName(Sandbox sandbox) {

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Three of ten nodes are NotReady, which the shipped node-replace refuses. Its team allows that in
  * tasuki.yml; later it gets another version of the runbook, and sets more.
  */
-@Timeout(600)
 @OnlyInKillMatrix
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class RunbookSettingsIT {

@@ -24,7 +24,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  * attributes Temporal's namespace has: as it comes to be with a team that has its own, with one
  * that comes from the first release, and after {@code tasuki setup}.
  */
-@Timeout(900)
 @OnlyInKillMatrix
 final class SearchAttributesIT {
   private static final int NODES = 30;

@@ -14,11 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user group of Slack and a typed name, from the click to the worker's own check. */
-@Timeout(600)
 final class SlackApproversIT {
   @Test
   void aUserGroupApprovesWhatIsMildAndAListedPersonTypesTheNameForTheRest(@TempDir Path folder)

@@ -22,7 +22,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * click to the effect of the next step, while the messages of other runs wait for their turns.
  * {@code -Dtasuki.slack.runs} and {@code .clicks} set the sizes.
  */
-@Timeout(1500)
 @OnlyInKillMatrix
 final class SlackLoadIT {
   private static final int RUNS = Integer.getInteger("tasuki.slack.runs", 300);

@@ -16,7 +16,6 @@ import dev.tasuki.values.json.Json;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.function.BiConsumer;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,11 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A recovery on the page of the Slack fake, in a real browser; {@code tools/pictures} keeps the
  * pictures.
  */
-@Timeout(600)
 @EnabledIfSystemProperty(
     named = "tasuki.browser",
     matches = "true",
-    disabledReason = "needs Chromium; mvn verify -Pbrowser plays it")
+    disabledReason = "needs Chromium; mvn verify -Pintegration,browser runs it")
 final class SlackPageIT {
   @ParameterizedTest
   @ValueSource(strings = {"en", "ja"})

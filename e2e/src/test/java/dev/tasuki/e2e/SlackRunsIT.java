@@ -16,12 +16,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Whole runs on real parts, by users who never leave Slack. */
 @ExtendWith(SharedSandbox.class)
-@Timeout(600)
 final class SlackRunsIT {
   private static final Duration SOON = Duration.ofMinutes(2);
 

@@ -25,12 +25,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A storm of alerts, on a sandbox of its own: it is counted on the whole target. */
 @OnlyInKillMatrix
-@Timeout(600)
 final class StormIT {
   private static final int ALERTS = 200;
   private static final int LIMIT = 5;

@@ -29,13 +29,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * An alert's run silences, pages, opens a ticket and dispatches; its worker dies before any answer.
  */
-@Timeout(600)
 final class SystemsIT {
   private static final String UNCONFIGURED =
       """

@@ -26,11 +26,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A person starts the triage of a cluster that has a node that is not ready, and no CoreDNS. */
-@Timeout(300)
 final class TriageDiagnosesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

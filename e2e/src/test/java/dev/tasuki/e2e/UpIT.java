@@ -16,12 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page "Your first runbook" and then a scenario and a drill, as a new user types them. */
 @OnlyInKillMatrix
-@Timeout(800)
 final class UpIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final String DRILL =

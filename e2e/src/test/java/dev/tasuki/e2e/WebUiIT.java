@@ -12,18 +12,16 @@ import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * What a person sees of a run in Temporal's Web UI, in a real browser. {@code mvn verify -Pbrowser}
+ * What a person sees of a run in Temporal's Web UI, in a real browser. The profile {@code browser}
  * runs it; {@code tools/pictures} also keeps the pictures.
  */
-@Timeout(600)
 @EnabledIfSystemProperty(
     named = "tasuki.browser",
     matches = "true",
-    disabledReason = "needs Chromium; mvn verify -Pbrowser plays it")
+    disabledReason = "needs Chromium; mvn verify -Pintegration,browser runs it")
 final class WebUiIT {
   private static final int WIDTH = 1280;
   private static final int HEIGHT = 1120;

@@ -6,6 +6,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
@@ -25,10 +26,7 @@ public final class StarterApi {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final HttpClient client =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(2))
-          .build();
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private volatile String base;
 
   public StarterApi(String base) {
@@ -109,7 +107,7 @@ public final class StarterApi {
   }
 
   private HttpRequest.Builder request(String path, String token) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path)).timeout(PATIENCE);
+    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path));
     return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
   }
 
@@ -127,7 +125,7 @@ public final class StarterApi {
           HttpRequest.newBuilder(request, (name, value) -> true)
               .header("Content-Type", "application/json");
       HttpResponse<String> response =
-          client.send(typed.build(), HttpResponse.BodyHandlers.ofString());
+          Http.send(client, typed.build(), HttpResponse.BodyHandlers.ofString(), PATIENCE);
       return new Answer(
           response.statusCode(),
           response.body(),

@@ -8,6 +8,10 @@ import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.values.json.Json;
@@ -49,7 +53,7 @@ class SandboxIT {
     try (Sandbox sandbox = Sandbox.start(SandboxOptions.quiet(HOME, folder.resolve("one")))) {
       assertThat(sandbox.processes()).hasSize(4).allMatch(ChildProcess::alive);
       // Later tests start from these archives, so the classes of a run are to be in them.
-      askAboutAnUnhealthyNode(sandbox);
+      replaceAnUnhealthyNode(sandbox);
     }
     Installation installation = Installation.at(HOME);
     assertThat(List.of(Program.WORKER, Program.STARTER))
@@ -96,23 +100,29 @@ class SandboxIT {
     }
   }
 
-  private static void askAboutAnUnhealthyNode(Sandbox sandbox) {
+  private static void replaceAnUnhealthyNode(Sandbox sandbox) {
     String alert =
         SampleAlert.nodeNotReady(
             sandbox.clusterName(),
             sandbox.makeNodeUnhealthy(),
             "firing",
             Instant.now().minusSeconds(900),
-            new TreeMap<>(Map.of("tasuki_patience", "5s")));
+            new TreeMap<>(Map.of("tasuki_patience", "5s", "tasuki_steady", "5s")));
     String run =
         Json.read(sandbox.sendAlert(alert).body(), JsonNode.class).at("/runs/0/id").asText();
-    assertThat(Await.until(Duration.ofMinutes(3), () -> asks(sandbox, run))).isTrue();
+    assertThat(Await.until(Duration.ofMinutes(3), () -> approveUntilDone(sandbox, run))).isTrue();
   }
 
-  /** No, too, while the worker is too busy to answer. */
-  private static boolean asks(Sandbox sandbox, String run) {
+  /** Whether the run is done; no, too, while the worker is too busy to answer. */
+  private static boolean approveUntilDone(Sandbox sandbox, String run) {
+    DemoPerson approver = sandbox.person(DemoPerson.TARO);
     try {
-      return !sandbox.api().run(run, sandbox.person(DemoPerson.TARO)).view().questions().isEmpty();
+      RunView view = sandbox.api().run(run, approver).view();
+      for (RunView.Question question : view.questions()) {
+        var _ =
+            sandbox.api().decide(run, approver, DecisionRequest.on(question, Verdict.APPROVE, ""));
+      }
+      return view.state() == RunState.DONE;
     } catch (RunbookException notYet) {
       return false;
     }

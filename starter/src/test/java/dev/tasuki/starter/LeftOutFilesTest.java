@@ -8,15 +8,14 @@ import dev.tasuki.starter.run.JournaledAttempts;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.time.LoadAwareDeadline;
 import dev.tasuki.workflows.memory.MemoryWorkflow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 final class LeftOutFilesTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 
@@ -36,11 +35,10 @@ final class LeftOutFilesTest {
               Json.digest(List.of("left-out", new NodeReplace().leftOut().getFirst().text())));
       try (LeftOutFiles files = new LeftOutFiles(new NodeReplace(), memories)) {
         files.begin();
-        long end = System.nanoTime() + SOON.toNanos();
-        while (!told(starter, id) && System.nanoTime() < end) {
-          Thread.onSpinWait();
+        LoadAwareDeadline deadline = LoadAwareDeadline.after(SOON);
+        while (!told(starter, id)) {
+          assertThat(deadline.hasPassed()).as("nobody was told of the file").isFalse();
         }
-        assertThat(told(starter, id)).isTrue();
       }
     }
   }

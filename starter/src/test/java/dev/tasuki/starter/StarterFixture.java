@@ -218,7 +218,7 @@ final class StarterFixture implements AutoCloseable {
       TasukiConfiguration at, HttpRequest.Builder request, String path, Optional<String> token) {
     token.ifPresent(text -> request.header("Authorization", "Bearer " + text));
     URI uri = URI.create("http://127.0.0.1:" + at.starter().port() + path);
-    return exchange(request.uri(uri).timeout(Duration.ofSeconds(30)).build());
+    return exchange(request.uri(uri).build());
   }
 
   /** Every route of this server, such as {@code GET /api/v1/runs/{id}}. */

@@ -22,12 +22,10 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class WorkerApplicationTest {
@@ -66,7 +64,6 @@ class WorkerApplicationTest {
   }
 
   @Test
-  @Timeout(60)
   void whereTemporalIsAwayItLivesIsNotReadyAndGoesOnTrying() throws Exception {
     int port = Ports.free();
     try (ApplicationContext worker =
@@ -106,9 +103,8 @@ class WorkerApplicationTest {
   private static HttpResponse<String> get(int port, String path)
       throws IOException, InterruptedException {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-            .timeout(Duration.ofSeconds(10))
-            .build();
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build();
+
     return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
   }
 

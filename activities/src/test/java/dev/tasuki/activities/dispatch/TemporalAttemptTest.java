@@ -12,7 +12,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -139,9 +138,9 @@ class TemporalAttemptTest {
   void heartbeatsGoOnByThemselvesWithTheLatestProgress() throws InterruptedException {
     try (TemporalAttempt attempt = attempt(Duration.ofMillis(30))) {
       attempt.progress(Map.of("line", "waiting"));
-      SortedMap<String, Object> beat = temporal.beats.poll(10, TimeUnit.SECONDS);
-      while (beat != null && beat.isEmpty()) {
-        beat = temporal.beats.poll(10, TimeUnit.SECONDS);
+      SortedMap<String, Object> beat = temporal.beats.take();
+      while (beat.isEmpty()) {
+        beat = temporal.beats.take();
       }
       assertThat(beat).containsEntry("line", "waiting");
     }

@@ -114,7 +114,7 @@ public final class Chromium implements AutoCloseable {
       URI list =
           URI.create(
               "http://127.0.0.1:%s/json/list".formatted(Files.readAllLines(file).getFirst()));
-      HttpRequest request = HttpRequest.newBuilder(list).timeout(Duration.ofSeconds(5)).build();
+      HttpRequest request = HttpRequest.newBuilder(list).build();
       JsonNode targets =
           Json.read(http.send(request, BodyHandlers.ofString()).body(), JsonNode.class);
       return targets

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.time.LoadAwareDeadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -20,7 +21,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -195,7 +195,7 @@ public final class Page implements AutoCloseable {
 
   private static <T> T done(CompletableFuture<T> future, String what) {
     try {
-      return future.get(ANSWER.toSeconds(), TimeUnit.SECONDS);
+      return LoadAwareDeadline.after(ANSWER).await(future);
     } catch (ExecutionException | TimeoutException e) {
       throw new IllegalStateException("Chromium does not answer " + what, e);
     } catch (InterruptedException e) {

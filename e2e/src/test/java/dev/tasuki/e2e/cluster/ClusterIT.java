@@ -21,16 +21,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * SIGKILL of every part of a cluster while changes are on their way. {@code mvn verify
- * -Ppostgresql}.
+ * -Pintegration,postgresql}.
  */
 @EnabledIfEnvironmentVariable(named = ToolsCache.SERVER, matches = "postgresql")
-@Timeout(1800)
 final class ClusterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 

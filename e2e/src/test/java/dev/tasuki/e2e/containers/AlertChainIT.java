@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,7 +57,6 @@ final class AlertChainIT {
   private final Set<String> toPeople = ConcurrentHashMap.newKeySet();
 
   @Test
-  @Timeout(2400)
   void aCrashingPodStartsItsRunbookAndTheTeamIsStillNotified() throws IOException {
     int exporter = Ports.free();
     int alertmanager = Ports.free();

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -41,7 +40,6 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,7 +61,6 @@ final class InClusterIT {
   private static String notes;
 
   @BeforeAll
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   static void install() throws IOException {
     sandbox = Sandbox.prepare(NeedsContainers.sandboxOptions(folder));
     cluster = ContainerCluster.of(sandbox.kubernetes());
@@ -129,7 +126,6 @@ final class InClusterIT {
 
   @Test
   @Order(Integer.MAX_VALUE)
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void aNodeThatDiesWithHalfOfTasukiIsReplacedWhileTheOtherWorkerIsDeleted() {
     String node = sandbox.makeNodeUnhealthy();
     cluster.node(node).powerOff();

@@ -8,7 +8,6 @@ import dev.tasuki.sandbox.controlplane.RealCluster;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -194,13 +193,8 @@ final class SituationNamespace implements AutoCloseable {
     return read("/api/v1/namespaces/" + name + "/" + resource).path("items").valueStream().toList();
   }
 
-  /** On a busy machine the answer may be late, and kubectl waits longer. */
   private JsonNode read(String path) {
-    try {
-      return api.find(path).orElseThrow();
-    } catch (UncheckedIOException late) {
-      return Json.read(kubectl("get", "--raw=" + path), JsonNode.class);
-    }
+    return api.find(path).orElseThrow();
   }
 
   private void apply(JsonNode object) {

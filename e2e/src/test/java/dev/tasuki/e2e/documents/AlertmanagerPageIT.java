@@ -11,6 +11,7 @@ import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.MonitoringServers;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.testing.MarkdownPage;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,8 @@ package dev.tasuki.e2e.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.e2e.documents.MarkdownPage.Block;
+import dev.tasuki.testing.MarkdownPage;
+import dev.tasuki.testing.MarkdownPage.Block;
 import dev.tasuki.values.json.Json;
 import java.util.List;
 import org.snakeyaml.engine.v2.api.Load;

@@ -3,8 +3,9 @@ package dev.tasuki.e2e.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.configuration.ConfigurationReader;
-import dev.tasuki.e2e.documents.MarkdownPage.Block;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.testing.MarkdownPage;
+import dev.tasuki.testing.MarkdownPage.Block;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

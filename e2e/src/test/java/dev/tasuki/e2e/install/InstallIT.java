@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.NeedsAControlPlane;
-import dev.tasuki.e2e.documents.MarkdownPage;
 import dev.tasuki.e2e.documents.OtherPrograms;
 import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.sandbox.controlplane.ControlPlane;
@@ -17,6 +16,7 @@ import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.process.TemporalServer;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.testing.MarkdownPage;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -30,13 +30,11 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each step of the page does what the page says, down to the change and its evidence. */
 @ExtendWith(NeedsAControlPlane.class)
-@Timeout(900)
 final class InstallIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final String CONFIGURATION = "/etc/tasuki/tasuki.yml";

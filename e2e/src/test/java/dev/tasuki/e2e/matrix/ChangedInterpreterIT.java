@@ -15,14 +15,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs that stand still while everything is stopped, and started again with another interpreter:
  * one waits at a gate, one is held, one sleeps. {@code docs/develop/changing-workflows.md}.
  */
-@Timeout(400)
 final class ChangedInterpreterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Duration SLEEP = Duration.ofSeconds(20);

@@ -8,13 +8,11 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * The matrix on a server to which every history is long: each run goes on in a new execution every
  * few steps, and so does each lock.
  */
-@Timeout(900)
 final class ContinuedMatrixIT {
   private static final boolean ALL = KillMatrixIT.ALL;
 

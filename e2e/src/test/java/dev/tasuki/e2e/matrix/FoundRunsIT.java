@@ -23,13 +23,11 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * A real server says the state of a run and of its child to who does not ask them, whichever search
  * attributes the namespace had when the run started. To it every history is long.
  */
-@Timeout(600)
 @OnlyInKillMatrix
 final class FoundRunsIT {
   private static final int LONG = 16;

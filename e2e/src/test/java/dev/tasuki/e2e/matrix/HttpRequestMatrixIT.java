@@ -33,12 +33,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shipped {@code http.request} on an API that counts every request that it carries out. */
 @OnlyInKillMatrix
-@Timeout(600)
 final class HttpRequestMatrixIT {
   private static final String SYSTEMS =
       """

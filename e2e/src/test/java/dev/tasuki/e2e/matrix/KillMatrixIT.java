@@ -12,13 +12,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * A change of each repeat class, in every construct around it, interrupted at every moment. By
- * default a sample; {@code mvn verify -Pkill-matrix} runs everything.
+ * default a sample; {@code .ci/long kills} runs everything.
  */
-@Timeout(900)
 final class KillMatrixIT {
   static final boolean ALL = Boolean.getBoolean("tasuki.kill-matrix");
 

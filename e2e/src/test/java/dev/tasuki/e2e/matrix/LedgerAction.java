@@ -21,13 +21,14 @@ enum LedgerAction {
   /** What the ledger may take to answer; it shows its effects at once. */
   static final Duration REQUEST = Duration.ofSeconds(8);
 
+  /**
+   * A test holds a read, and with it the attempt, until all its runs have come that far. No limit
+   * may end that wait; a dead worker is noticed by its heartbeats.
+   */
+  static final Duration HELD = Duration.ofHours(1);
+
   private static final Timing TIMING =
-      new Timing(
-          REQUEST,
-          Duration.ofSeconds(1),
-          Duration.ofSeconds(90),
-          Duration.ofSeconds(3),
-          Duration.ofMinutes(10));
+      new Timing(REQUEST, Duration.ofSeconds(1), HELD, Duration.ofSeconds(3), HELD.multipliedBy(2));
 
   private final Repeat repeat;
 

@@ -15,10 +15,7 @@ import java.time.Duration;
 /** Asks the ledger, from a worker's process. */
 final class LedgerCaller {
   private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(3))
-          .build();
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final String url;
 
   LedgerCaller(String url) {

@@ -17,9 +17,6 @@ import java.util.Map;
 /** Changes the ledger as a handler of Tasuki would: reads, fences, changes, and reads once more. */
 @SuppressWarnings("deprecation") // An own action as the releases had them: it must still run.
 final class LedgerHandler implements PreparingHand<Input, Output> {
-  /** A read may be held longer than a change. */
-  private static final Duration READ = Duration.ofSeconds(50);
-
   private final LedgerCaller ledger;
   private final LedgerAction kind;
   private final boolean erases;
@@ -47,11 +44,11 @@ final class LedgerHandler implements PreparingHand<Input, Output> {
   }
 
   private Outcome<Output> write(Input input, Attempt attempt) {
-    send(Ask.What.READ, input, attempt.call(), READ);
+    send(Ask.What.READ, input, attempt.call(), LedgerAction.HELD);
     attempt.fence();
     boolean changed =
         send(Ask.What.CHANGE, input, attempt.call(), LedgerAction.REQUEST).equals("done");
-    send(Ask.What.CONFIRM, input, attempt.call(), READ);
+    send(Ask.What.CONFIRM, input, attempt.call(), LedgerAction.HELD);
     return new Outcome<>(new Output(input.entry()), changed);
   }
 
@@ -60,7 +57,7 @@ final class LedgerHandler implements PreparingHand<Input, Output> {
     if (kind != LedgerAction.PROBE) {
       return PreparingHand.super.probe(input, lost);
     }
-    return send(Ask.What.FIND, input, lost.call(), READ).equals("there")
+    return send(Ask.What.FIND, input, lost.call(), LedgerAction.HELD).equals("there")
         ? new ProbeAnswer.Happened(new ActionAnswer(Json.tree(new Output(input.entry())), true))
         : new ProbeAnswer.DidNotHappen("the ledger has no entry with this token");
   }

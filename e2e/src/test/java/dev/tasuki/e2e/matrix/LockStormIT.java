@@ -12,15 +12,14 @@ import dev.tasuki.workflows.lock.LockState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * 200 runs want one lock. A tenth of them is terminated and a tenth deleted, two while they have it
  * and a change of theirs is in the wire; the worker is killed once.
  */
-@Timeout(400)
 @OnlyInKillMatrix
 final class LockStormIT {
   private static final int RUNS = 200;
@@ -57,7 +56,9 @@ final class LockStormIT {
       rig.delete(order.get(DELETED));
       comesThroughWhileItSettles(rig, deleted);
 
-      interrupted.awaitReached(PATIENCE);
+      assertThat(Await.whileProgressing(PATIENCE, rig.ledger::turns, interrupted::reached))
+          .as("the lock goes from run to run")
+          .isTrue();
       rig.killWorker("a");
       interrupted.drop();
       kill(rig, order, INTERRUPTED + 1, RUNS);
@@ -99,7 +100,9 @@ final class LockStormIT {
   private static List<String> inOrderOfAsking(Rig rig, String first) {
     List<Integer> others = IntStream.range(1, RUNS).boxed().toList();
     others.forEach(i -> rig.start("storm-" + i, RUNBOOK));
-    boolean all = Await.until(PATIENCE, () -> rig.lock(KEY).queue().size() == RUNS - 1);
+    IntSupplier waiting = () -> rig.lock(KEY).queue().size();
+    boolean all =
+        Await.whileProgressing(PATIENCE, waiting::getAsInt, () -> waiting.getAsInt() == RUNS - 1);
     LockState lock = rig.lock(KEY);
     assertThat(all).as("everybody has asked: %s", lock.queue().size()).isTrue();
     assertThat(lock.holder().orElseThrow().run().workflowId()).isEqualTo(first);

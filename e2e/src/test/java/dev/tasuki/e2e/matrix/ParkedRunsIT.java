@@ -17,13 +17,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Many more runs wait for approval than the worker keeps in memory: 2,000 over 600. What it
  * measured is printed.
  */
-@Timeout(1800)
 @OnlyInKillMatrix
 final class ParkedRunsIT {
   private static final int RUNS = 2_000;

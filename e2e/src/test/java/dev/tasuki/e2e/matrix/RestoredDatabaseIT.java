@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Temporal's database comes back from a backup that is older than what the runs have done. */
-@Timeout(600)
 final class RestoredDatabaseIT {
   @Test
   void whatWasDoneAfterTheBackupIsNeverDoneAgain() {

@@ -44,8 +44,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A real Temporal server with its database file, workers as processes, and the ledger. */
@@ -351,14 +350,12 @@ final class Rig implements AutoCloseable {
 
   /** How a run ended; waits for that. */
   RunState end(String run) {
-    try {
-      return client
-          .newUntypedWorkflowStub(run)
-          .getResult(READY.toSeconds(), TimeUnit.SECONDS, RunOutcome.class)
-          .outcome();
-    } catch (TimeoutException e) {
-      throw new AssertionError(run + " does not come to its end", e);
+    CompletableFuture<RunOutcome> outcome =
+        client.newUntypedWorkflowStub(run).getResultAsync(RunOutcome.class);
+    if (!Await.whileProgressing(READY, ledger::turns, outcome::isDone)) {
+      throw new AssertionError(run + " does not come to its end");
     }
+    return Await.result(outcome).outcome();
   }
 
   /** The person who answers what this run asks. */

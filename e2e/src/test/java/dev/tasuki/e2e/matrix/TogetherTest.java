@@ -9,12 +9,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 final class TogetherTest {
   /** A test's time limit is one interrupt; an update that no worker takes never returns. */
   @Test
-  @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void anInterruptEndsTheWaitAndTheTasksThatWouldWaitForEver() {
     Thread test = Thread.currentThread();
     CompletableFuture<Boolean> interrupted = new CompletableFuture<>();

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The report of the night is left in {@code target/night-report.md}, to be read. */
@@ -24,7 +23,6 @@ final class WholeNightIT {
   }
 
   @Test
-  @Timeout(1800)
   void onTheRealServerWithKills() throws Exception {
     try (RealStage stage = RealStage.prepare(folder)) {
       stage.start();

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.e2e.Recovery;
-import dev.tasuki.e2e.documents.MarkdownPage;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ProgramOutput;
+import dev.tasuki.testing.MarkdownPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,14 +22,12 @@ import java.util.SortedMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** From an alert to an approved change, on a real server that requires mTLS or a token. */
 @OnlyInKillMatrix
-@Timeout(2400)
 final class SecuredTemporalIT {
   private static final String TLS =
       "certificate-authority: HERE/ca.crt, server-name: temporal.example.com";
@@ -41,7 +39,6 @@ final class SecuredTemporalIT {
   private Sandbox sandbox;
 
   @BeforeEach
-  @Timeout(2400)
   void prepare() throws IOException {
     server = new SecuredServer(folder.resolve("server"));
     sandbox =

@@ -26,11 +26,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** From tasuki.yml to a TLS listener in this JVM. The long suite has the real server. */
-@Timeout(120)
 final class TemporalConnectionTest {
   private static final String CONNECTED = "connected";
   private static final Issued CA = Issued.authority("company-ca");

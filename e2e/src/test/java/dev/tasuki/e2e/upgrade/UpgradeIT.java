@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * stopped, and the starters likewise. {@code .ci/long upgrade}.
  */
 @EnabledIfSystemProperty(named = "tasuki.upgrade", matches = "true")
-@Timeout(1500) // The first time, it also builds a release.
 final class UpgradeIT {
   /** A fifth of them may be unhealthy at once before a run refuses. */
   private static final int NODES = 60;

@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -129,7 +128,7 @@ final class ChainedJournalTest {
           .hasMessageContaining("until the journal can be written");
       assertThat(happened).isNotDone();
       sample.away.set(false);
-      happened.get(1, TimeUnit.MINUTES);
+      happened.get();
     }
     assertThat(sample.texts()).containsOnlyOnce("happened");
   }

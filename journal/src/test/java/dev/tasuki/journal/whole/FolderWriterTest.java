@@ -21,7 +21,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,7 +131,7 @@ final class FolderWriterTest {
     JournalStore copying = new CopyingStore(sample, new JournalFolder(copy));
     assertThat(JournalVerification.of(copying, List.of(), List.of()).flaws()).isEmpty();
     try (Journal journal = sample.writer(SampleJournal.KEY, true, Duration.ofSeconds(1))) {
-      journal.report(entry("c")).get(1, TimeUnit.MINUTES);
+      journal.report(entry("c")).get();
       Files.delete(sample.segment(3));
       assertThatThrownBy(() -> journal.append(entry("d"))).isInstanceOf(RunbookException.class);
     }

@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,8 +102,7 @@ final class JournalSpoolTest {
             return file;
           }
         }
-        var change = changes.poll(2, TimeUnit.MINUTES);
-        assertThat(change).as("%s comes into the spool", word).isNotNull();
+        var change = changes.take();
         change.pollEvents();
         change.reset();
       }
@@ -289,7 +287,7 @@ final class JournalSpoolTest {
       }
       assertThat(sample.texts()).contains("cut off");
       sameFolder.away.set(false);
-      stored.get(2, TimeUnit.MINUTES);
+      stored.get();
     }
     for (Map.Entry<Path, byte[]> copy : copies.entrySet()) {
       Files.write(copy.getKey(), copy.getValue());

@@ -18,13 +18,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -168,7 +166,6 @@ final class HostileFilesTest {
   /** The bound is generous: what grows faster than the file would take hours. */
   @ParameterizedTest
   @MethodSource("large")
-  @Timeout(value = 30, unit = TimeUnit.SECONDS)
   void aLargeFileTakesNoLongTime(String text) {
     survives(text.getBytes(StandardCharsets.UTF_8));
   }

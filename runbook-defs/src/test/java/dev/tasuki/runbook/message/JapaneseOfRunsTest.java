@@ -28,10 +28,10 @@ import org.junit.jupiter.api.Test;
 
 /** What the catalogue and the code that runs say to users is known in Japanese. */
 class JapaneseOfRunsTest {
-  private static final String ADD = "make it a Text, with a key in dev.tasuki.values.message";
+  private static final String ADD = "make it a Text, with a key in dev/tasuki/texts/message";
   private static final String AROUND_A_PART = "none: ";
   private static final Path SENTENCES =
-      Path.of("../values/src/main/resources/dev/tasuki/values/message");
+      Path.of("../texts/src/main/resources/dev/tasuki/texts/message");
   private static final Path ENGLISH_ONLY = Path.of("src/test/resources/english-only.txt");
   private static final Path JOINED = Path.of("src/test/resources/joined-sentences.txt");
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Whatever is said of a file is known in Japanese. */
 class ProblemTextTest {
   private static final String ADD =
-      "add it to files, steps, rules, settings or parts (_en and _ja) of dev.tasuki.values.problem";
+      "add it to files, steps, rules, settings or parts (_en and _ja) of dev/tasuki/texts/problem";
 
   private static final List<Path> MODULES =
       Stream.of("values", "catalogue", "incidents", "configuration", "runbook-defs")

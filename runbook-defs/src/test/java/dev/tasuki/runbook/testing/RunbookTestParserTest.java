@@ -29,7 +29,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.Timeout;
 
 final class RunbookTestParserTest {
   private static final Path INVALID = Path.of("src/test/resources/trials/invalid");
@@ -262,7 +261,6 @@ final class RunbookTestParserTest {
 
   /** A mutation of a good file gives problems or a test, never an exception. */
   @Test
-  @Timeout(60)
   void rubbishGivesProblemsAndNeverAnException() {
     byte[] good = Library.shippedTests().getFirst().content().getBytes(StandardCharsets.UTF_8);
     long seed = 20_261_122;

@@ -6,6 +6,7 @@ import dev.tasuki.sandbox.aws.wire.WireCall;
 import dev.tasuki.sandbox.fake.Content;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
+import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URI;
@@ -23,11 +24,11 @@ final class MotoClient implements AutoCloseable {
   private static final Pattern OF_ONE_CONNECTION =
       Pattern.compile("(?i)host|connection|expect|upgrade|transfer-encoding|date|server");
 
+  /** The first request has moto load all that it knows of AWS. */
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+
   private final HttpClient client =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(5))
-          .build();
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final URI moto;
 
   MotoClient(URI moto) {
@@ -57,8 +58,6 @@ final class MotoClient implements AutoCloseable {
     String query = request.query().isEmpty() ? "" : "?" + request.query();
     HttpRequest.Builder onward =
         HttpRequest.newBuilder(URI.create(moto + request.rawPath() + query))
-            // The first one has moto load all that it knows of AWS, on a busy machine for long.
-            .timeout(Duration.ofSeconds(90))
             .method(
                 request.method(), HttpRequest.BodyPublishers.ofByteArray(request.body().bytes()));
     request
@@ -92,7 +91,8 @@ final class MotoClient implements AutoCloseable {
 
   private Response send(HttpRequest request) {
     try {
-      HttpResponse<byte[]> answer = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+      HttpResponse<byte[]> answer =
+          Http.send(client, request, HttpResponse.BodyHandlers.ofByteArray(), PATIENCE);
       SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
       answer.headers().map().forEach((name, values) -> headers.put(name, values.getFirst()));
       headers.keySet().removeIf(OF_ONE_CONNECTION.asMatchPredicate());

@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.controlplane;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.values.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -34,7 +35,6 @@ public final class ApiServer {
     this.client =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(PATIENCE)
             .sslContext(trusting(access.certificateAuthority()))
             .build();
   }
@@ -127,7 +127,7 @@ public final class ApiServer {
 
   /** Passes a request on as whoever asks; connection and answer are this caller's to judge. */
   HttpResponse<byte[]> pass(HttpRequest.Builder request) throws IOException, InterruptedException {
-    return client.send(request.timeout(PATIENCE).build(), HttpResponse.BodyHandlers.ofByteArray());
+    return Http.send(client, request.build(), HttpResponse.BodyHandlers.ofByteArray(), PATIENCE);
   }
 
   /** Creates an object unless there is one of its name. */
@@ -144,7 +144,6 @@ public final class ApiServer {
 
   private HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(URI.create(access.url() + path))
-        .timeout(PATIENCE)
         .header("Authorization", "Bearer " + access.token());
   }
 
@@ -168,7 +167,8 @@ public final class ApiServer {
 
   private HttpResponse<String> send(HttpRequest request) {
     try {
-      return client.send(request, HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
+      return Http.send(
+          client, request, HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8), PATIENCE);
     } catch (IOException e) {
       throw new UncheckedIOException("no answer from " + request.uri(), e);
     } catch (InterruptedException e) {

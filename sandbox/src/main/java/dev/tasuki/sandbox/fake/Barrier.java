@@ -1,17 +1,17 @@
 package dev.tasuki.sandbox.fake;
 
+import dev.tasuki.values.time.LoadAwareDeadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Holds every matching request until it is released. A hold that nobody releases lasts as long as
  * the fake.
  */
 public final class Barrier implements AutoCloseable {
-  private final CountDownLatch reached = new CountDownLatch(1);
+  private final CompletableFuture<Boolean> reached = new CompletableFuture<>();
   private final CompletableFuture<Passage> passage = new CompletableFuture<>();
 
   Barrier() {}
@@ -24,19 +24,20 @@ public final class Barrier implements AutoCloseable {
 
   /** Whether a request stands, or stood, at this barrier. */
   public boolean reached() {
-    return reached.getCount() == 0;
+    return reached.isDone();
   }
 
   /**
    * Waits until a request stands at this barrier.
    *
+   * @param atMost on an idle machine
    * @throws IllegalStateException when none came in time
    */
   public void awaitReached(Duration atMost) {
     try {
-      if (!reached.await(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new IllegalStateException("no request reached the barrier within " + atMost);
-      }
+      var _ = LoadAwareDeadline.after(atMost).await(reached);
+    } catch (TimeoutException | ExecutionException e) {
+      throw new IllegalStateException("no request reached the barrier within " + atMost, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while waiting at a barrier", e);
@@ -66,7 +67,7 @@ public final class Barrier implements AutoCloseable {
   }
 
   Passage stand() throws InterruptedException {
-    reached.countDown();
+    reached.complete(true);
     try {
       return passage.get();
     } catch (ExecutionException e) {

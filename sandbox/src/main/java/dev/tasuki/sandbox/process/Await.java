@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.process;
 
+import dev.tasuki.values.time.LoadAwareDeadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -17,16 +18,33 @@ public final class Await {
    * Asks until the answer is yes. The pauses grow with the wait, since each question takes
    * processor time from the process that is waited for.
    *
+   * @param atMost on an idle machine; time spent waiting for a processor does not count
    * @return whether it was yes in time
    * @throws IllegalStateException when the thread is interrupted
    */
   public static boolean until(Duration atMost, BooleanSupplier condition) {
+    return whileProgressing(atMost, () -> "", condition);
+  }
+
+  /**
+   * The same for long work, which may take any time as long as it goes on.
+   *
+   * @param stalled how long the progress may stay the same
+   */
+  public static boolean whileProgressing(
+      Duration stalled, Supplier<?> progress, BooleanSupplier condition) {
     long began = System.nanoTime();
+    LoadAwareDeadline deadline = LoadAwareDeadline.after(stalled);
+    Object last = "";
     while (!condition.getAsBoolean()) {
-      long waited = System.nanoTime() - began;
-      if (waited > atMost.toNanos()) {
+      Object now = progress.get();
+      if (!now.equals(last)) {
+        last = now;
+        deadline.restart();
+      } else if (deadline.hasPassed()) {
         return false;
       }
+      long waited = System.nanoTime() - began;
       pause(Duration.ofNanos(Math.clamp(waited / 6, SHORTEST_PAUSE, LONGEST_PAUSE)));
     }
     return true;

@@ -9,6 +9,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.testing.result.CaseLog;
+import dev.tasuki.values.time.LoadAwareDeadline;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunOutcome;
 import dev.tasuki.workflows.run.RunTags;
@@ -29,9 +30,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +95,7 @@ final class RunbookTestRun {
                 // Not in the thread that brings the server's answers.
                 var _ = CompletableFuture.runAsync(stop);
               }));
-      Optional<RunOutcome> outcome = outcome(client);
+      Optional<RunOutcome> outcome = outcome(client, threads);
       if (ledger.stoodStill()) {
         // Who has spoken to a broken run would wait for its answer for most of a minute.
         threads.shutdownNow();
@@ -124,7 +126,7 @@ final class RunbookTestRun {
         : act;
   }
 
-  private Optional<RunOutcome> outcome(WorkflowClient client) {
+  private Optional<RunOutcome> outcome(WorkflowClient client, ExecutorService threads) {
     WorkflowStub run =
         client.newUntypedWorkflowStub(
             runbook.definition().id(),
@@ -139,8 +141,7 @@ final class RunbookTestRun {
             new RunInput(
                 RunbookTestServer.KEYS.signer().sign(start), runbook, false, Optional.of(tags)));
     try {
-      return Optional.of(
-          run.getResult(PATIENCE.toMillis(), TimeUnit.MILLISECONDS, RunOutcome.class));
+      return Optional.of(result(run, threads));
     } catch (WorkflowException e) {
       // Failed, refused to start, or stopped since the test has failed: its view says more.
       if (view(id).isEmpty()) {
@@ -153,6 +154,24 @@ final class RunbookTestRun {
       ledger.failure("the run did not end within %d s".formatted(PATIENCE.toSeconds()));
       stop(run);
       return Optional.empty();
+    }
+  }
+
+  private static RunOutcome result(WorkflowStub run, ExecutorService threads)
+      throws TimeoutException {
+    Future<RunOutcome> result = threads.submit(() -> run.getResult(RunOutcome.class));
+    try {
+      return LoadAwareDeadline.after(PATIENCE).await(result);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof RuntimeException failure) {
+        throw failure;
+      }
+      throw new IllegalStateException("the result of the run cannot be read", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted", e);
+    } finally {
+      result.cancel(true);
     }
   }
 

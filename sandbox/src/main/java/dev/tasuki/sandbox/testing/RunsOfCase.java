@@ -2,17 +2,17 @@ package dev.tasuki.sandbox.testing;
 
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.values.time.LoadAwareDeadline;
 import io.temporal.client.WorkflowClient;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The runs of a case, as responders speak to them. */
 record RunsOfCase(WorkflowClient client, Signer signer, Executor threads) {
-  /** Of real time; a run answers at once. */
+  /** On an idle machine; a run answers at once. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   /** The run does not answer: the server has broken it. */
@@ -36,7 +36,7 @@ record RunsOfCase(WorkflowClient client, Signer signer, Executor threads) {
                 client.newUntypedWorkflowStub(run).update(update, Answer.class, signer.sign(what)),
             threads);
     try {
-      return answer.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+      return LoadAwareDeadline.after(PATIENCE).await(answer);
     } catch (TimeoutException e) {
       throw new StandsStill(e);
     } catch (ExecutionException e) {

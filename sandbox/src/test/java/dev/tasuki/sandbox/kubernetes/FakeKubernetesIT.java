@@ -169,7 +169,7 @@ class FakeKubernetesIT {
     assertThat(cluster.effects().effects()).hasSize(1);
     assertThat(answer).isNotDone();
     barrier.release();
-    assertThat(answer).succeedsWithin(SOON).isEqualTo(201);
+    assertThat(answer.join()).isEqualTo(201);
   }
 
   @Test
@@ -179,7 +179,7 @@ class FakeKubernetesIT {
     CompletableFuture<Integer> answer = CompletableFuture.supplyAsync(() -> evict(pod, ""));
     barrier.awaitReached(SOON);
     barrier.drop();
-    assertThat(answer).succeedsWithin(SOON).isNotEqualTo(201);
+    assertThat(answer.join()).isNotEqualTo(201);
     assertThat(cluster.effects().requests()).isEmpty();
   }
 

@@ -22,6 +22,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.fake.Content;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
+import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.slack.run.Mentions;
 import dev.tasuki.slack.run.MessageContext;
 import dev.tasuki.starter.slack.SlackEndpoint;
@@ -200,12 +201,8 @@ public final class SlackFixture implements AutoCloseable {
   }
 
   /** Waits until a user was told that many things, and answers them all as one text. */
-  String told(String user, int number) throws InterruptedException {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    long seen = 0;
-    while (slack.ephemeral(user).size() < number && System.nanoTime() < end) {
-      seen = slack.awaitNewer(seen, Duration.ofSeconds(1));
-    }
+  String told(String user, int number) {
+    var _ = Await.until(PATIENCE, () -> slack.ephemeral(user).size() >= number);
     assertThat(slack.ephemeral(user)).hasSizeGreaterThanOrEqualTo(number);
     return String.join("\n", slack.ephemeral(user).stream().map(EphemeralMessage::text).toList());
   }

@@ -9,10 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What docs/write/testing-runbooks.md shows is what runs. */
-@Timeout(120)
 final class DocumentedRunbookTestsTest {
   private static final Path DOCS = Path.of("..", "docs");
 

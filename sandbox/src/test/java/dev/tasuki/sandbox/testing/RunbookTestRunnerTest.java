@@ -14,10 +14,8 @@ import java.util.Locale;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(120)
 final class RunbookTestRunnerTest {
   private static final String GIVEN =
       """
@@ -237,7 +235,6 @@ final class RunbookTestRunnerTest {
 
   /** Each of these waited for ever for a clock that nobody let go on. */
   @Test
-  @Timeout(60)
   void aCaseEndsAlsoWherePeopleWouldComeAfterItsEnd() {
     List<CaseResult> results =
         play(

@@ -18,6 +18,7 @@ import dev.tasuki.runbook.library.BundleFile;
 import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.starter.audit.StarterJournal;
+import dev.tasuki.values.time.LoadAwareDeadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,9 +112,9 @@ class LibraryRunbooksIT {
   }
 
   private static void await(BooleanSupplier condition) {
-    long until = System.nanoTime() + SOON.toNanos();
+    LoadAwareDeadline deadline = LoadAwareDeadline.after(SOON);
     while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("awaited for " + SOON).isLessThan(until);
+      assertThat(deadline.hasPassed()).as("awaited for " + SOON).isFalse();
       LockSupport.parkNanos(OFTEN.toNanos());
     }
   }

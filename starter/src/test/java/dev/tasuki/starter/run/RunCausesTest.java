@@ -15,14 +15,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 final class RunCausesTest {
   /** Each of them would wait for ten seconds, if it was waited for. */
   private static final int RUNS = 10;
 
   @Test
-  @Timeout(30)
   void runsThatNobodyCanReadDoNotHoldBackAnAlert() {
     try (TestWorkflowEnvironment temporal = TestWorkflowEnvironment.newInstance();
         ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor()) {

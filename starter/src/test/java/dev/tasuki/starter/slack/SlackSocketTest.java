@@ -22,10 +22,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The test is Slack's end of each WebSocket, so it decides when an attempt fails. */
-@Timeout(120)
 final class SlackSocketTest {
   private static final InetAddress HERE = InetAddress.getLoopbackAddress();
 

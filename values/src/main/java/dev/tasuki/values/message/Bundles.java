@@ -13,11 +13,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The sentences of {@link Text}, in {@code NAME_en.properties} and {@code NAME_ja.properties}. A
- * key stands in one pair of files only. {@code {0}} is an argument. In Japanese, {@code {+0}} is an
- * argument that is a text itself, and loses the spaces around it if it is Japanese.
+ * The sentences of {@link Text}, in {@code NAME_en.properties} and {@code NAME_ja.properties} of
+ * the module {@code texts}. A key stands in one pair of files only. {@code {0}} is an argument. In
+ * Japanese, {@code {+0}} is an argument that is a text itself, and loses the spaces around it if it
+ * is Japanese.
  */
 final class Bundles {
+  static final String FOLDER = "/dev/tasuki/texts/message/";
+
   /** Whole sentences, which {@link Sentences} matches too. */
   static final List<String> MATCHED =
       List.of(
@@ -119,7 +122,7 @@ final class Bundles {
     Properties all = new Properties();
     Stream.of(MATCHED, MATCHED_PARTS, KEYED)
         .flatMap(List::stream)
-        .forEach(name -> all.putAll(read(Bundles.class, name + ending)));
+        .forEach(name -> all.putAll(read(Bundles.class, FOLDER + name + ending)));
     return all;
   }
 

@@ -38,8 +38,10 @@ public final class Sentences {
         KnownSentences.of(
             Sentences.class,
             // Old histories have sentences that were reworded since.
-            Stream.concat(Bundles.MATCHED.stream(), Stream.of("released")).toList(),
-            Bundles.MATCHED_PARTS,
+            Stream.concat(Bundles.MATCHED.stream(), Stream.of("released"))
+                .map(Bundles.FOLDER::concat)
+                .toList(),
+            Bundles.MATCHED_PARTS.stream().map(Bundles.FOLDER::concat).toList(),
             KnownSentences.Semicolons.MAY_BE_DATA);
 
     private Japanese() {}

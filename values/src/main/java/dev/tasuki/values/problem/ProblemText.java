@@ -4,6 +4,7 @@ import dev.tasuki.values.message.KnownSentences;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The message or hint of a {@link Problem} as a person reads it. Rules write them in English, which
@@ -26,26 +27,30 @@ public final class ProblemText {
     static final KnownSentences SENTENCES =
         KnownSentences.of(
             ProblemText.class,
-            List.of(
-                "files",
-                "callers",
-                "customise",
-                "steps",
-                "rules",
-                "journal",
-                "temporal",
-                "settings",
-                "integrations",
-                "incidents",
-                "accounts"),
-            List.of(
-                "parts",
-                "incident-parts",
-                "customise-parts",
-                "/dev/tasuki/values/message/catalogue",
-                "/dev/tasuki/values/message/operations"),
+            inTexts(
+                "problem/files",
+                "problem/callers",
+                "problem/customise",
+                "problem/steps",
+                "problem/rules",
+                "problem/journal",
+                "problem/temporal",
+                "problem/settings",
+                "problem/integrations",
+                "problem/incidents",
+                "problem/accounts"),
+            inTexts(
+                "problem/parts",
+                "problem/incident-parts",
+                "problem/customise-parts",
+                "message/catalogue",
+                "message/operations"),
             KnownSentences.Semicolons.END_SENTENCES);
 
     private Japanese() {}
+
+    private static List<String> inTexts(String... names) {
+      return Stream.of(names).map("/dev/tasuki/texts/"::concat).toList();
+    }
   }
 }

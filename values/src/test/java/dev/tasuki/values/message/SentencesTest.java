@@ -98,9 +98,9 @@ class SentencesTest {
       })
   void everySentenceIsFoundAsItself(String file) {
     ResourceBundle english =
-        ResourceBundle.getBundle("dev.tasuki.values.message." + file, Locale.ENGLISH);
+        ResourceBundle.getBundle("dev.tasuki.texts.message." + file, Locale.ENGLISH);
     ResourceBundle japanese =
-        ResourceBundle.getBundle("dev.tasuki.values.message." + file, Locale.JAPANESE);
+        ResourceBundle.getBundle("dev.tasuki.texts.message." + file, Locale.JAPANESE);
     assertThat(english.keySet())
         .filteredOn(
             key -> !ja(filled(english.getString(key))).equals(filled(japanese.getString(key))))

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** Reads the sources of all modules. */
 class TextKeysTest {
-  private static final Path BUNDLES = Path.of("src/main/resources/dev/tasuki/values/message");
+  private static final Path BUNDLES =
+      Path.of("../texts/src/main/resources/dev/tasuki/texts/message");
 
   @Test
   void aKeyStandsInOnePairOfFiles() throws IOException {
@@ -100,7 +101,7 @@ class TextKeysTest {
 
   private static List<String> keys(String ending) throws IOException {
     return files(BUNDLES, ending).stream()
-        .map(file -> Bundles.read(Bundles.class, file.getFileName().toString()))
+        .map(file -> Bundles.read(Bundles.class, Bundles.FOLDER + file.getFileName()))
         .flatMap(bundle -> bundle.stringPropertyNames().stream())
         .toList();
   }

@@ -34,12 +34,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(60)
 final class TemporalSwitchboardTest {
   private static final SigningKeys KEYS = SigningKeys.make("starter-1");
   private static final SigningKeys JOURNAL_KEYS = SigningKeys.make("journal-1");

@@ -41,9 +41,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 final class BreakersOfTargetTest {
   private static final SigningKeys KEYS = SigningKeys.make("starter-1");
   private static final Person KEN = new Person("ken", List.of("@sre"));
@@ -203,7 +201,6 @@ final class BreakersOfTargetTest {
   }
 
   @Test
-  @Timeout(300) // Hundreds of updates, one after the other.
   void itGoesOnInANewExecutionWithAllThatItRemembers() {
     ask(TARGET, alerts(1, 4));
     String first = known().describe().getExecution().getRunId();

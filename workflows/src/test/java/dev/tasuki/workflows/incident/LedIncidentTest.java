@@ -57,10 +57,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The workflows on a server that skips time. Their histories are begun anew very often. */
-@Timeout(180)
 final class LedIncidentTest {
   private static final SigningKeys KEYS = SigningKeys.make("starter-1");
   private static final int SHORT_HISTORY = 120;

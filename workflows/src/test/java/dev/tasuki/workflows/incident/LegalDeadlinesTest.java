@@ -42,12 +42,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Japan's deadlines in the workflow, also of incidents that were opened with elapsed time. */
-@Timeout(180)
 final class LegalDeadlinesTest {
   private static final SigningKeys KEYS = SigningKeys.make("starter-1");
   private static final ZoneId TOKYO = ZoneId.of("Asia/Tokyo");

@@ -25,10 +25,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The lock alone, on a test server that skips time. */
-@Timeout(60)
 final class FairLockTest {
   private static final String KEY = "prod-a/nodes";
   private static final Duration SETTLE = Duration.ofMinutes(5);

@@ -15,9 +15,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 final class NamespaceSetupTest {
   private static final String TAGS = RunAttribute.TAGS.word();
 

@@ -30,9 +30,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 final class SwitchesOfNamespaceTest {
   private static final String RUN = "node-replace:prod-a:7f3ak29q5d";
   private static final SigningKeys KEYS = SigningKeys.make("starter-1");

@@ -32,10 +32,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs whose values are too large for a history, on a store that is not always there. */
-@Timeout(60)
 final class LargeValuesTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:large";
   private static final String LARGE = "x".repeat(300 * 1024);

@@ -31,9 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 final class ReviewOfRunTest {
   private static final String RUN = "node-replace:prod-a:7f3ak29q5d";
   private static final SigningKeys KEYS = SigningKeys.make("starter-1");

@@ -18,9 +18,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 final class AnnouncementsTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:7f3ak29q5d";
 

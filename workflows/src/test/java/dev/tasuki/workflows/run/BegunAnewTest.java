@@ -30,10 +30,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Work by hand, then a change that is accepted, fails later and is begun anew. */
-@Timeout(60)
 final class BegunAnewTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:anew";
   private static final String TASK = "people.task";

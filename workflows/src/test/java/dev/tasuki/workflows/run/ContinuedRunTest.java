@@ -41,10 +41,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A run whose history grows so long that it goes on in a new execution. */
-@Timeout(120)
 final class ContinuedRunTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:7f3ak29q5d";
   private static final int NODES = 1_500;

@@ -19,10 +19,8 @@ import io.temporal.common.SearchAttributes;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** By what runs are found without asking them. */
-@Timeout(60)
 final class FoundRunsTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:7f3ak29q5d";
   private static final PinnedRunbook GATED = SampleRunbooks.of(gated(action("drain", "drain")));

@@ -17,9 +17,7 @@ import io.temporal.client.WorkflowStub;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 final class IncidentUpdatesTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:7f3ak29q5d";
   private static final String INCIDENT = "INC-2026-0001";

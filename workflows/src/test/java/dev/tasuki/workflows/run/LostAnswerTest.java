@@ -15,10 +15,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A handler lives, and the answer to its request was lost. */
-@Timeout(60)
 final class LostAnswerTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:lost";
   private static final String CORDON = "cordon";

@@ -27,12 +27,10 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A worker meets a run that a later release began, as it does after a rollback. */
-@Timeout(60)
 final class NewerRulesTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:7f3ak29q5d";
   private static final String NEWER_QUEUE = "newer";

@@ -44,12 +44,10 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs under a history key, and a client of the same server that has none. */
-@Timeout(60)
 final class ProvenRunsTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:proven";
   private static final Instant BEGIN = Instant.parse("2026-11-22T09:00:00Z");

@@ -35,10 +35,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Which reads share an activity, and that a run goes the same way as with one for each. */
-@Timeout(60)
 final class ReadsTogetherTest extends OnTestServer {
 
   private static final String ID = "node-replace:prod-a:reads";

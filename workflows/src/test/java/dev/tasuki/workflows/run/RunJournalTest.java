@@ -23,9 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
 final class RunJournalTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:7f3ak29q5d";
   private final List<JournalEntry> written = new CopyOnWriteArrayList<>();

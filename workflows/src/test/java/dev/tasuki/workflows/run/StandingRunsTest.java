@@ -28,10 +28,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Runs that stand and go on, on a server: paused, frozen, behind one another at a lock. */
-@Timeout(60)
 final class StandingRunsTest extends OnTestServer {
   private static final String ID = "node-replace:prod-a:standing";
   private static final String NEXT = "node-replace:prod-a:next";

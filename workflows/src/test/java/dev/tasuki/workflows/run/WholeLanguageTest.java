@@ -49,10 +49,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Every kind of step on a server, and its history replayed. */
-@Timeout(60)
 final class WholeLanguageTest extends OnTestServer {
   private static final RunbookDefinition CHILD =
       SampleSteps.runbook(

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
  * has its samples: {@link KubectlComparisonIT}, and the hundred pods of {@code RealClusterIT}.
  */
 @EnabledIfSystemProperty(named = "tasuki.kill-matrix", matches = "true")
-@Timeout(300)
 class HundredPodsIT {
   private static final Duration PATIENCE = Duration.ofSeconds(25);
 

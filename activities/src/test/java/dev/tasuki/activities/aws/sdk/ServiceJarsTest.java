@@ -3,7 +3,6 @@ package dev.tasuki.activities.aws.sdk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.aws.operation.AwsServices;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -15,9 +14,9 @@ final class ServiceJarsTest {
     synchronized (loader) {
       assertThat(
               CompletableFuture.supplyAsync(
-                  () -> ServiceJars.load(AwsServices.of("kms"), "KmsClient").getClassLoader(),
-                  Thread::startVirtualThread))
-          .succeedsWithin(Duration.ofMinutes(1))
+                      () -> ServiceJars.load(AwsServices.of("kms"), "KmsClient").getClassLoader(),
+                      Thread::startVirtualThread)
+                  .join())
           .isSameAs(loader);
     }
   }

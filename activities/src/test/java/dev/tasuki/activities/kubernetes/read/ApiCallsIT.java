@@ -28,7 +28,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What is made of answers that break off, stop, or are none. */
 final class ApiCallsIT {
@@ -123,7 +122,6 @@ final class ApiCallsIT {
   }
 
   @Test
-  @Timeout(60)
   void anAnswerThatStopsHalfwayIsNotWaitedForEver() {
     answers(OK + "Content-Length: 100\r\n\r\n{\"a\":", false);
 

@@ -8,10 +8,8 @@ import dev.tasuki.sandbox.testing.WrittenFiles;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(120)
 final class CoverageTest {
   private static final String BRANCHES =
       """

@@ -15,14 +15,12 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests of runbooks that use the whole language: forms, loops, guards, locks, children, {@code
  * finally}, failed rollbacks; and those of the six runbooks that the language is written with.
  */
-@Timeout(300)
 final class WrittenRunbookTestsIT {
   private static final RunbookTestText TEXT = new RunbookTestText(Locale.ENGLISH, false);
 

@@ -1,4 +1,4 @@
-package dev.tasuki.e2e.documents;
+package dev.tasuki.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,9 @@
-package dev.tasuki.e2e.documents;
+package dev.tasuki.checks;
 
-import static dev.tasuki.e2e.documents.MarkdownPage.CHECKOUT;
+import static dev.tasuki.testing.MarkdownPage.CHECKOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.testing.MarkdownPage;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;

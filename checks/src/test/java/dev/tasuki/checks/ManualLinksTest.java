@@ -1,11 +1,10 @@
-package dev.tasuki.e2e.documents;
+package dev.tasuki.checks;
 
-import static dev.tasuki.e2e.documents.MarkdownPage.CHECKOUT;
+import static dev.tasuki.testing.MarkdownPage.CHECKOUT;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.sandbox.process.ProgramOutput;
-import java.io.IOException;
+import dev.tasuki.testing.MarkdownPage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +26,7 @@ final class ManualLinksTest {
   @Test
   void everyPathOfTheManualThatTheProductPrintsExists() throws Exception {
     List<String> printed = new ArrayList<>();
-    for (String file : committed("*/src/main/*", "deploy", "runbook-defs/library", ":!*.md")) {
+    for (String file : Checkout.files("*/src/main/*", "deploy", "runbook-defs/library", ":!*.md")) {
       String text = Files.readString(CHECKOUT.resolve(file), ISO_8859_1);
       MANUAL_PATH.matcher(text).results().map(MatchResult::group).forEach(printed::add);
     }
@@ -38,7 +37,7 @@ final class ManualLinksTest {
   @Test
   void everyLinkBetweenPagesLeadsToItsFileAndHeading() throws Exception {
     List<String> broken = new ArrayList<>();
-    for (String name : committed("*.md", ":!*/src/*")) {
+    for (String name : Checkout.files("*.md", ":!*/src/*")) {
       Path page = CHECKOUT.resolve(name);
       for (String link : MarkdownPage.of(name).links()) {
         String target = link.startsWith("#") ? page.getFileName() + link : link;
@@ -65,12 +64,5 @@ final class ManualLinksTest {
     Path file = folder.resolve(parts[0]);
     return Files.exists(file)
         && (parts.length == 1 || MarkdownPage.of(file.toString()).anchors().contains(parts[1]));
-  }
-
-  private static List<String> committed(String... patterns)
-      throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("git", "-C", CHECKOUT.toString(), "ls-files"));
-    command.addAll(List.of(patterns));
-    return ProgramOutput.of(command).ofSuccess().lines().toList();
   }
 }

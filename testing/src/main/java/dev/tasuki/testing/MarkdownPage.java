@@ -1,4 +1,4 @@
-package dev.tasuki.e2e.documents;
+package dev.tasuki.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
