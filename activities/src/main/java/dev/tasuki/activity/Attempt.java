@@ -10,6 +10,11 @@ import java.util.TreeMap;
 public interface Attempt {
   ActionCall call();
 
+  /** Which attempt of a read this is, from 1. Temporal repeats reads, always with the same call. */
+  default int readAttempt() {
+    return 1;
+  }
+
   /** Who asked and who approved, by their signatures. Outside a run nobody did. */
   default Proven proven() {
     return new Proven(false, "");

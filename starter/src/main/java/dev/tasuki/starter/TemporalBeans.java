@@ -8,6 +8,7 @@ import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.ClosedRuns;
 import dev.tasuki.starter.run.JournaledAttempts;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.starter.run.TemporalTimeouts;
 import dev.tasuki.starter.run.listing.SearchableNamespace;
 import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.namespace.NamespaceAttributes;
@@ -15,7 +16,6 @@ import dev.tasuki.workflows.namespace.connection.TemporalConnection;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
 import io.temporal.client.WorkflowClient;
-import io.temporal.serviceclient.RpcRetryOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
@@ -23,28 +23,20 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
-/** The connection to Temporal: lazy, so that the starter starts without it, and impatient. */
+/** The connection to Temporal: lazy, so that the starter starts without it. */
 @Factory
 final class TemporalBeans {
   private static final String DEADLINES = "tasuki-deadlines";
 
-  /** A sender of alerts is answered within this, Temporal or not. */
-  private static final Duration CALL = Duration.ofSeconds(5);
+  private static final TemporalTimeouts TIMEOUTS = new TemporalTimeouts(Duration.ofSeconds(5));
 
   private static final Duration DECISION = Duration.ofSeconds(10);
 
   @Singleton
   @Bean(preDestroy = "shutdownNow")
   WorkflowServiceStubs stubs(TasukiConfiguration configuration, Secrets secrets) {
-    RpcRetryOptions retries =
-        RpcRetryOptions.newBuilder().setExpiration(CALL).validateBuildWithDefaults();
     return WorkflowServiceStubs.newServiceStubs(
-        TemporalConnection.options(configuration, secrets)
-            .setRpcTimeout(CALL)
-            .setRpcQueryTimeout(CALL)
-            .setRpcRetryOptions(retries)
-            .setSystemInfoTimeout(CALL)
-            .build());
+        TIMEOUTS.applyTo(TemporalConnection.options(configuration, secrets)));
   }
 
   @Singleton
@@ -59,14 +51,18 @@ final class TemporalBeans {
 
   @Singleton
   WorkflowClient client(
-      WorkflowServiceStubs stubs, TasukiConfiguration configuration, HistoryProtection protection) {
+      WorkflowServiceStubs stubs,
+      TasukiConfiguration configuration,
+      HistoryProtection protection,
+      @Named(DEADLINES) ScheduledExecutorService deadlines) {
     return WorkflowClient.newInstance(
         stubs,
-        protection
-            .clientOptions()
-            .setNamespace(configuration.temporal().namespace())
-            .setIdentity("tasuki-starter")
-            .build());
+        TIMEOUTS.applyTo(
+            protection
+                .clientOptions()
+                .setNamespace(configuration.temporal().namespace())
+                .setIdentity("tasuki-starter"),
+            deadlines));
   }
 
   @Singleton

@@ -6,18 +6,21 @@ import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.activities.kubernetes.access.ClusterCheckup;
 import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.TargetRequest;
 import dev.tasuki.protocol.approval.RightsRequest;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.iam.LeastRights;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * Asks a cluster and IAM, as {@code tasuki doctor} does, what one runbook may not do. Changes
- * nothing.
+ * nothing. A time-out fails the activity, so that Temporal tries it again.
  */
 record LackingRights(
     TasukiConfiguration configuration, ConfiguredClusters clusters, ConfiguredAccounts accounts)
@@ -56,13 +59,20 @@ record LackingRights(
     if (rights.read().runbooks().isEmpty() && rights.change().runbooks().isEmpty()) {
       return Stream.empty();
     }
-    return new AccountCheckup(account, accounts, () -> rights, configuration.language())
-        .look().stream()
-            .filter(
-                found ->
-                    found.wrong()
-                        || (found.condition() == Diagnosis.Condition.LEFT_OUT
-                            && found.part().endsWith(".read")))
-            .map(found -> found.part() + ": " + found.text());
+    List<Diagnosis> checked =
+        new AccountCheckup(account, accounts, () -> rights, configuration.language()).look();
+    for (Diagnosis one : checked) {
+      if (one.timedOut()) {
+        throw new RunbookException(
+            RunbookError.TARGET_TRANSIENT, Text.literal(one.part() + ": " + one.text()));
+      }
+    }
+    return checked.stream()
+        .filter(
+            found ->
+                found.wrong()
+                    || (found.condition() == Diagnosis.Condition.LEFT_OUT
+                        && found.part().endsWith(".read")))
+        .map(found -> found.part() + ": " + found.text());
   }
 }

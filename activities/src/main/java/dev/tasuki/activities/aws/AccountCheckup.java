@@ -106,8 +106,13 @@ public final class AccountCheckup implements Checkup {
               messages.text("other.fix", account.name()));
     } catch (RunbookException e) {
       String why = messages.text("refused", e.text().in(language));
-      return new Diagnosis(part, Diagnosis.Condition.DEGRADED, why, Optional.empty());
+      return AwsFailures.isTimeout(e)
+          ? timedOut(part)
+          : new Diagnosis(part, Diagnosis.Condition.DEGRADED, why, Optional.empty());
     } catch (SdkException e) {
+      if (AwsFailures.isTimeout(e)) {
+        return timedOut(part);
+      }
       return Diagnosis.degraded(
           part,
           messages.text("refused", ConfiguredAccounts.reason(e)),
@@ -124,7 +129,8 @@ public final class AccountCheckup implements Checkup {
     } catch (AwsError e) {
       return unknown(part, e.code());
     } catch (NoAwsAnswer e) {
-      return unknown(part, String.valueOf(e.getMessage()));
+      Diagnosis unknown = unknown(part, String.valueOf(e.getMessage()));
+      return e.timedOut() ? unknown.afterTimeout() : unknown;
     }
     if (missing.isEmpty()) {
       return Diagnosis.good(part, messages.text("rights.all"));
@@ -137,6 +143,11 @@ public final class AccountCheckup implements Checkup {
             .toList();
     String lacks = messages.text("rights.missing", some(missing), some(hindered));
     return Diagnosis.degraded(part, lacks, messages.text("rights.fix", account.name()));
+  }
+
+  private Diagnosis timedOut(String part) {
+    return Diagnosis.degraded(part, messages.text("timed-out"), messages.text("timed-out.fix"))
+        .afterTimeout();
   }
 
   private Diagnosis unknown(String part, String cause) {

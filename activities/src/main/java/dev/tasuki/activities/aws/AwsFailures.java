@@ -1,5 +1,6 @@
 package dev.tasuki.activities.aws;
 
+import com.google.common.base.Throwables;
 import dev.tasuki.activities.aws.call.AwsError;
 import dev.tasuki.activities.aws.call.ErrorCodes;
 import dev.tasuki.activities.aws.call.NoAwsAnswer;
@@ -7,6 +8,7 @@ import dev.tasuki.activities.dispatch.FailureReader;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.util.Objects;
 import java.util.Optional;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -33,6 +35,16 @@ public final class AwsFailures implements FailureReader {
       case SdkClientException client when client.getCause() == null -> unsigned(client);
       default -> Optional.empty();
     };
+  }
+
+  /** Whether a time limit of the SDK or of the network ended a call. */
+  public static boolean isTimeout(Throwable thrown) {
+    return CauseText.isTimeout(thrown)
+        || Throwables.getCausalChain(thrown).stream()
+            .anyMatch(
+                cause ->
+                    cause instanceof ApiCallTimeoutException
+                        || cause instanceof ApiCallAttemptTimeoutException);
   }
 
   /** Failures of the SDK itself, before anything is sent. */

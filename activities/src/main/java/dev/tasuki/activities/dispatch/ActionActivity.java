@@ -305,15 +305,16 @@ public final class ActionActivity implements DynamicActivity {
       ActionCall call, Proven proven, ActivityExecutionContext context, TemporalAttempt.Pass pass) {
     ActivityInfo info = context.getInfo();
     return new TemporalAttempt(
-        call,
-        proven,
-        new TemporalHeartbeats(
-            context.getWorkflowClient(), call.run().workflowId(), info.getTaskToken()),
-        pass,
-        new LineReports(line -> tell(call, line, context), System::nanoTime),
-        info.getStartToCloseTimeout(),
-        info.getHeartbeatTimeout(),
-        System::nanoTime);
+            call,
+            proven,
+            new TemporalHeartbeats(
+                context.getWorkflowClient(), call.run().workflowId(), info.getTaskToken()),
+            pass,
+            new LineReports(line -> tell(call, line, context), System::nanoTime),
+            info.getStartToCloseTimeout(),
+            info.getHeartbeatTimeout(),
+            System::nanoTime)
+        .numbered(info.getAttempt());
   }
 
   private static void tell(ActionCall call, String line, ActivityExecutionContext context) {

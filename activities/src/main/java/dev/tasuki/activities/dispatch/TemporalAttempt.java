@@ -54,6 +54,7 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
 
   private volatile SortedMap<String, Object> progress;
   private volatile boolean sent;
+  private volatile int readAttempt = 1;
 
   /** What lets a change through besides Temporal. */
   @FunctionalInterface
@@ -98,6 +99,17 @@ final class TemporalAttempt implements Attempt, AutoCloseable {
   @Override
   public ActionCall call() {
     return call;
+  }
+
+  /** Sets the number that Temporal has given this attempt. */
+  TemporalAttempt numbered(int number) {
+    readAttempt = number;
+    return this;
+  }
+
+  @Override
+  public int readAttempt() {
+    return readAttempt;
   }
 
   @Override

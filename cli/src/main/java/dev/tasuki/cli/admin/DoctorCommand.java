@@ -10,14 +10,18 @@ import dev.tasuki.protocol.doctor.CheckupReport;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.time.ProgressLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,6 +33,7 @@ import picocli.CommandLine.Option;
     })
 public final class DoctorCommand extends ConfiguredCommand {
   private static final String HEAP = "256m";
+  private static final int MOST_PENDING = 6;
 
   @Option(
       names = "--only",
@@ -98,16 +103,35 @@ public final class DoctorCommand extends ConfiguredCommand {
               side, List.of(Diagnosis.leftOut(side.name(), text("doctor.only", side.name()))));
         }
       }
-      processes.forEach(
-          (side, process) ->
-              found.put(side, report(side, rooms.await(process), folder.resolve(side.name()))));
+      try (ProgressLines _ =
+          new ProgressLines(seconds -> showProgress(seconds, processes, folder))) {
+        processes.forEach(
+            (side, process) ->
+                found.put(side, report(side, rooms.await(process), folder.resolve(side.name()))));
+      }
     } finally {
       for (Side side : Side.values()) {
-        Files.deleteIfExists(folder.resolve(side.name()));
+        CheckupReport.delete(folder.resolve(side.name()));
       }
       Files.delete(folder);
     }
     return found;
+  }
+
+  /** A program that reads the JSON may have merged both streams, so it gets no such lines. */
+  private void showProgress(long seconds, Map<Side, Process> processes, Path folder) {
+    Set<String> pending = new LinkedHashSet<>();
+    processes.forEach(
+        (side, process) -> {
+          if (process.isAlive()) {
+            List<String> parts = CheckupReport.pending(folder.resolve(side.name()));
+            pending.addAll(parts.isEmpty() ? List.of(side.name()) : parts);
+          }
+        });
+    if (!json && !pending.isEmpty()) {
+      String parts = String.join(", ", ShortList.of(List.copyOf(pending), MOST_PENDING));
+      terminal().complain(text("doctor.progress", seconds, parts));
+    }
   }
 
   private List<Diagnosis> report(Side side, int code, Path report) {

@@ -2,7 +2,9 @@ package dev.tasuki.protocol.doctor;
 
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ErrorText;
+import dev.tasuki.values.time.LoadAwareDeadline;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Looks at all parts at once, each for a bounded time, so that a dead one holds up no other. */
 public final class Checkups {
@@ -38,31 +42,42 @@ public final class Checkups {
 
   /** What they find, in their order. One that is late is left behind, and told to be so. */
   public List<Diagnosis> run(List<? extends Checkup> checkups) {
-    return together(each(checkups));
+    return together(each(checkups, _ -> {}));
   }
 
   /**
-   * The same for who asks only once: what is wrong or gave no answer is looked at again when the
-   * others are done, and the second answer counts. A request that was lost, or a machine that was
-   * busy, is no fault.
+   * The same for a caller that asks only once. What is wrong or gave no answer is checked again
+   * when the others are done, and the last answer counts: a lost request is no fault. What times
+   * out is checked until the deadline, since the cause may be this machine's load.
+   *
+   * @param pending gets the parts that have not answered yet, whenever they change
    */
-  public List<Diagnosis> runAndConfirm(List<? extends Checkup> checkups) {
-    Map<Checkup, List<Diagnosis>> found = each(checkups);
-    found.putAll(
-        each(
-            found.entrySet().stream()
-                .filter(
-                    one -> one.getValue().stream().anyMatch(it -> it.wrong() || it.unanswered()))
-                .map(Map.Entry::getKey)
-                .toList()));
+  public List<Diagnosis> runAndConfirm(
+      List<? extends Checkup> checkups,
+      LoadAwareDeadline forTimeouts,
+      Consumer<List<String>> pending) {
+    Map<Checkup, List<Diagnosis>> found = each(checkups, pending);
+    found.putAll(each(finding(found, one -> one.wrong() || one.unanswered()), pending));
+    while (!finding(found, Diagnosis::timedOut).isEmpty() && !forTimeouts.hasPassed()) {
+      found.putAll(each(finding(found, Diagnosis::timedOut), pending));
+    }
     return together(found);
+  }
+
+  private static List<Checkup> finding(
+      Map<Checkup, List<Diagnosis>> found, Predicate<Diagnosis> wanted) {
+    return found.entrySet().stream()
+        .filter(one -> one.getValue().stream().anyMatch(wanted))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   private static List<Diagnosis> together(Map<Checkup, List<Diagnosis>> found) {
     return found.values().stream().flatMap(List::stream).toList();
   }
 
-  private Map<Checkup, List<Diagnosis>> each(List<? extends Checkup> checkups) {
+  private Map<Checkup, List<Diagnosis>> each(
+      List<? extends Checkup> checkups, Consumer<List<String>> pending) {
     long until = System.nanoTime() + longest.toNanos();
     checkups.forEach(
         checkup ->
@@ -71,11 +86,15 @@ public final class Checkups {
                 (_, before) -> before == null || before.isDone() ? begun(checkup) : before));
     Map<Checkup, List<Diagnosis>> found = new LinkedHashMap<>();
     for (Checkup checkup : checkups) {
-      found.put(
-          checkup,
-          await(checkup, underWay.getOrDefault(checkup, new CompletableFuture<>()), until));
+      pending.accept(
+          checkups.stream().filter(one -> !answerOf(one).isDone()).map(Checkup::part).toList());
+      found.put(checkup, await(checkup, answerOf(checkup), until));
     }
     return found;
+  }
+
+  private CompletableFuture<List<Diagnosis>> answerOf(Checkup checkup) {
+    return underWay.getOrDefault(checkup, new CompletableFuture<>());
   }
 
   /**
@@ -96,7 +115,8 @@ public final class Checkups {
       found.complete(checkup.look());
     } catch (RunbookException e) {
       String message = ErrorText.of(e.error(), String.valueOf(e.getMessage()), language);
-      found.complete(List.of(unseen(checkup, message + " (" + e.error().id() + ")")));
+      Diagnosis failed = unseen(checkup, message + " (" + e.error().id() + ")");
+      found.complete(List.of(CauseText.isTimeout(e) ? failed.afterTimeout() : failed));
     } catch (RuntimeException e) {
       found.completeExceptionally(e);
     }
@@ -107,7 +127,7 @@ public final class Checkups {
     try {
       return found.get(Math.max(0, until - System.nanoTime()), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      return List.of(unseen(checkup, messages.text("late", longest.toSeconds())));
+      return List.of(unseen(checkup, messages.text("late", longest.toSeconds())).afterTimeout());
     } catch (ExecutionException e) {
       return List.of(unseen(checkup, messages.text("failed", String.valueOf(e.getCause()))));
     } catch (InterruptedException e) {

@@ -9,8 +9,14 @@ import java.util.Optional;
  * @param part the key of tasuki.yml that it is about, such as {@code clusters.prod-a}
  * @param text what is so, or what is wrong; never a secret
  * @param mend what to do next
+ * @param timedOut the check ran out of time, so that nothing is known to be wrong with the part
  */
-public record Diagnosis(String part, Condition condition, String text, Optional<String> mend) {
+public record Diagnosis(
+    String part, Condition condition, String text, Optional<String> mend, boolean timedOut) {
+  public Diagnosis(String part, Condition condition, String text, Optional<String> mend) {
+    this(part, condition, text, mend, false);
+  }
+
   /** Best first. */
   public enum Condition {
     @JsonProperty("good")
@@ -45,6 +51,11 @@ public record Diagnosis(String part, Condition condition, String text, Optional<
 
   public static Diagnosis broken(String part, String text, String mend) {
     return new Diagnosis(part, Condition.BROKEN, text, Optional.of(mend));
+  }
+
+  /** The same, as the result of a time-out. */
+  public Diagnosis afterTimeout() {
+    return new Diagnosis(part, condition, text, mend, true);
   }
 
   /** Whether somebody has something to fix. */

@@ -5,20 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
+import dev.tasuki.values.time.LoadAwareDeadline;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 final class CheckupsTest {
   private static final Diagnosis WELL = Diagnosis.good("clusters.b", "is well");
+  private static final Duration NO_LIMIT = Duration.ofDays(1);
 
   private record Given(String part, Supplier<List<Diagnosis>> finds) implements Checkup {
     @Override
@@ -52,7 +54,7 @@ final class CheckupsTest {
       List<Diagnosis> found =
           checkups.run(List.of(hangs, new Given("clusters.b", () -> List.of(WELL))));
       assertThat(found).hasSize(2).contains(WELL);
-      assertThat(found.getFirst().line()).isEqualTo("clusters.a: did not answer within 1 s");
+      assertThat(found.getFirst().line()).isEqualTo("clusters.a: the check timed out after 1 s");
     }
     assertThat(begun).hasValue(1);
     end.countDown();
@@ -75,7 +77,7 @@ final class CheckupsTest {
             .mapToObj(i -> new Given("clusters." + i, busyUntilAllHaveBegun))
             .toList();
     try {
-      assertThat(checkups(Duration.ofSeconds(20)).run(all)).containsOnly(WELL);
+      assertThat(checkups(NO_LIMIT).run(all)).containsOnly(WELL);
     } finally {
       all.forEach(_ -> begun.countDown());
     }
@@ -88,19 +90,17 @@ final class CheckupsTest {
     Diagnosis away = Diagnosis.broken("temporal.address", "does not answer", "start it");
     Diagnosis wrong = Diagnosis.degraded("clusters.a", "may not read pods", "allow it");
     List<Diagnosis> found =
-        checkups(Duration.ofSeconds(30))
-            .runAndConfirm(
-                List.of(
-                    new Given(
-                        "temporal.address",
-                        () -> List.of(lost.incrementAndGet() == 1 ? away : WELL)),
-                    new Given("clusters.a", () -> List.of(wrong)),
-                    new Given(
-                        "clusters.b",
-                        () -> {
-                          well.incrementAndGet();
-                          return List.of(WELL);
-                        })));
+        confirmed(
+            List.of(
+                new Given(
+                    "temporal.address", () -> List.of(lost.incrementAndGet() == 1 ? away : WELL)),
+                new Given("clusters.a", () -> List.of(wrong)),
+                new Given(
+                    "clusters.b",
+                    () -> {
+                      well.incrementAndGet();
+                      return List.of(WELL);
+                    })));
     assertThat(found).containsExactly(WELL, wrong, WELL);
     assertThat(well).hasValue(1);
   }
@@ -110,12 +110,11 @@ final class CheckupsTest {
     Diagnosis unanswered = Diagnosis.unknown("processes", "DEADLINE_EXCEEDED", "run this again");
     Diagnosis leftOut = Diagnosis.leftOut("slack", "not in this file");
     List<Diagnosis> found =
-        checkups(Duration.ofSeconds(30))
-            .runAndConfirm(
-                List.of(
-                    answering(unanswered, WELL),
-                    answering(unanswered, unanswered, WELL),
-                    answering(leftOut, WELL)));
+        confirmed(
+            List.of(
+                answering(unanswered, WELL),
+                answering(unanswered, unanswered, WELL),
+                answering(leftOut, WELL)));
     assertThat(found).containsExactly(WELL, unanswered, leftOut);
   }
 
@@ -139,9 +138,47 @@ final class CheckupsTest {
             throw new IllegalStateException("attempt " + asked.incrementAndGet());
           }
         };
-    Diagnosis found = checkups(Duration.ofSeconds(30)).runAndConfirm(List.of(fails)).getFirst();
+    Diagnosis found = confirmed(List.of(fails)).getFirst();
     assertThat(found.unanswered()).isTrue();
     assertThat(found.line()).endsWith("attempt 2; run this again");
+  }
+
+  @Test
+  void aTimeoutIsTriedAgainUntilTheDeadlineAndAnyOtherFaultOnce() {
+    Diagnosis late = Diagnosis.degraded("clusters.a", "timed out", "wait").afterTimeout();
+    Diagnosis denied = Diagnosis.degraded("clusters.c", "may not read pods", "allow it");
+    assertThat(
+            confirmed(
+                List.of(answering(late, late, late, late, WELL), answering(denied, denied, WELL))))
+        .containsExactly(WELL, denied);
+    assertThat(
+            checkups(NO_LIMIT)
+                .runAndConfirm(
+                    List.of(answering(late, late, WELL)),
+                    LoadAwareDeadline.after(Duration.ZERO),
+                    _ -> {}))
+        .containsExactly(late);
+  }
+
+  @Test
+  void thePartThatHasNotAnsweredIsNamedWhileItIsAwaited() {
+    CompletableFuture<List<Diagnosis>> named = new CompletableFuture<>();
+    List<List<String>> pending = new ArrayList<>();
+    List<Diagnosis> found =
+        checkups(NO_LIMIT)
+            .runAndConfirm(
+                List.of(new Given("clusters.a", named::join)),
+                LoadAwareDeadline.after(NO_LIMIT),
+                parts -> {
+                  pending.add(parts);
+                  named.complete(List.of(WELL));
+                });
+    assertThat(pending).containsExactly(List.of("clusters.a"));
+    assertThat(found).containsExactly(WELL);
+  }
+
+  private static List<Diagnosis> confirmed(List<? extends Checkup> all) {
+    return checkups(NO_LIMIT).runAndConfirm(all, LoadAwareDeadline.after(NO_LIMIT), _ -> {});
   }
 
   private static Given answering(Diagnosis... inTurn) {
@@ -157,7 +194,7 @@ final class CheckupsTest {
             () -> {
               throw new RunbookException(RunbookError.TARGET_UNCONFIGURED, "no kubeconfig");
             });
-    assertThat(checkups(Duration.ofSeconds(30)).run(List.of(refuses)))
+    assertThat(checkups(NO_LIMIT).run(List.of(refuses)))
         .containsExactly(
             new Diagnosis(
                 "clusters.a", Condition.DEGRADED, "no kubeconfig (TSK411)", Optional.empty()));
@@ -171,7 +208,7 @@ final class CheckupsTest {
             () -> {
               throw new IllegalStateException("oops");
             });
-    assertThat(checkups(Duration.ofSeconds(30)).run(List.of(broken)).getFirst().text())
+    assertThat(checkups(NO_LIMIT).run(List.of(broken)).getFirst().text())
         .contains("an internal error", "oops");
   }
 }

@@ -10,7 +10,6 @@ import dev.tasuki.journal.store.SharedJournal;
 import dev.tasuki.protocol.doctor.AlertsCheckup;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.CheckupReport;
-import dev.tasuki.protocol.doctor.Checkups;
 import dev.tasuki.protocol.doctor.HistoryCheckup;
 import dev.tasuki.protocol.doctor.KeysCheckup;
 import dev.tasuki.protocol.doctor.PolicyCheckup;
@@ -24,7 +23,6 @@ import dev.tasuki.workflows.namespace.sharing.SharingCheckup;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +31,6 @@ import java.util.TreeMap;
 
 /** Looks at what a starter needs, and writes what it finds: {@code CONFIGURATION REPORT}. */
 public final class StarterDoctorApplication {
-  private static final Duration LONGEST = Duration.ofSeconds(60);
   private static final int WRONG = 2;
 
   private StarterDoctorApplication() {}
@@ -50,8 +47,7 @@ public final class StarterDoctorApplication {
     }
     Locale language = TerminalLanguage.of(environment);
     List<Checkup> checkups = checkups(configuration.get(), Secrets.ofThisProcess(), language);
-    new CheckupReport(new Checkups(LONGEST, language).runAndConfirm(checkups))
-        .write(Path.of(arguments[1]));
+    CheckupReport.write(Path.of(arguments[1]), checkups, language);
     // Whoever still hangs is not waited for.
     System.exit(0);
   }

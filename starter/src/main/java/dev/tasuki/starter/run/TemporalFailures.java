@@ -30,14 +30,15 @@ public final class TemporalFailures {
 
   /** A failure of a call that needs no worker. */
   public static RunbookException ofServer(RuntimeException failure, String run) {
-    return ofCall(failure, run)
-        .orElseGet(
-            () ->
-                new RunbookException(
-                    RunbookError.TEMPORAL_UNREACHABLE,
-                    "Temporal does not answer; start it, or set temporal.address in tasuki.yml, and"
-                        + " repeat: a repeat is safe",
-                    failure));
+    return ofCall(failure, run).orElseGet(() -> unanswered(failure));
+  }
+
+  private static RunbookException unanswered(RuntimeException failure) {
+    boolean timedOut = status(failure).equals(Optional.of(Status.Code.DEADLINE_EXCEEDED));
+    return new RunbookException(
+        RunbookError.TEMPORAL_UNREACHABLE,
+        Text.of(timedOut ? "temporal-timed-out" : "temporal-does-not"),
+        failure);
   }
 
   /** A failure of a call that a worker answers. */

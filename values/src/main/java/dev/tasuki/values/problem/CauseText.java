@@ -40,7 +40,7 @@ public final class CauseText {
     List<Throwable> causes = deepestFirst(thrown);
     return ProxyRefusal.in(thrown)
         .map(Throwable::getMessage)
-        .or(() -> causes.stream().filter(CauseText::isCallTimeout).findAny().map(_ -> LATE))
+        .or(() -> isTimeout(thrown) ? Optional.of(LATE) : Optional.empty())
         .or(() -> causes.stream().flatMap(cause -> known(cause).stream()).findFirst())
         .orElseGet(() -> causes.getFirst().getClass().getSimpleName());
   }
@@ -63,9 +63,22 @@ public final class CauseText {
     return causes;
   }
 
-  /** OkHttp ends a late call by closing its socket, so the deeper cause would mislead. */
-  private static boolean isCallTimeout(Throwable cause) {
-    return cause instanceof InterruptedIOException && "timeout".equals(cause.getMessage());
+  /**
+   * Whether a time limit ended the operation, at any depth. The deepest cause would mislead: OkHttp
+   * ends a late call by closing its socket, and the JDK reports a late connection or TLS handshake
+   * with a {@link ConnectException} as its cause.
+   */
+  public static boolean isTimeout(Throwable thrown) {
+    return deepestFirst(thrown).stream().anyMatch(CauseText::reportsTimeout);
+  }
+
+  private static boolean reportsTimeout(Throwable cause) {
+    return switch (cause) {
+      case SocketTimeoutException _, HttpTimeoutException _, TimeoutException _ -> true;
+      case InterruptedIOException _ -> "timeout".equals(cause.getMessage());
+      case ConnectException _ -> String.valueOf(cause.getMessage()).contains("timed out");
+      default -> false;
+    };
   }
 
   private static Optional<String> known(Throwable cause) {
@@ -79,7 +92,6 @@ public final class CauseText {
           case UnknownHostException _, UnresolvedAddressException _ -> "the host name is not known";
           case NoRouteToHostException _ -> "no route to the host";
           case ConnectException _ -> "no connection could be made";
-          case SocketTimeoutException _, HttpTimeoutException _, TimeoutException _ -> LATE;
           case CertificateException _ -> "the certificate is not trusted";
           case SSLException _ -> "the TLS connection failed";
           case SocketException _, EOFException _ -> "the connection was cut";

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.http.HttpConnectTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -56,5 +58,14 @@ final class CauseTextTest {
     assertThat(CauseText.ofFile(unparsed)).doesNotContain("s3cr3t");
     assertThat(CauseText.of(new IOException("500 for https://host/s3cr3t")))
         .doesNotContain("s3cr3t");
+  }
+
+  @Test
+  void aConnectionThatTheJdkGaveUpOnIsATimeoutAndARefusedOneIsNot() {
+    IOException late = new HttpConnectTimeoutException("HTTP connect timed out");
+    late.initCause(new ConnectException("HTTP connect timed out"));
+    assertThat(CauseText.of(new IllegalStateException(late))).isEqualTo("no answer in time");
+    assertThat(CauseText.isTimeout(new ConnectException("Connection timed out"))).isTrue();
+    assertThat(CauseText.isTimeout(new ConnectException("Connection refused"))).isFalse();
   }
 }

@@ -20,6 +20,8 @@ import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.time.LoadAwareDeadline;
+import dev.tasuki.values.time.ProgressLines;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.PrintWriter;
@@ -39,6 +41,7 @@ import java.util.Optional;
  */
 public final class DiagnoseApplication {
   private static final Duration RECENT = Duration.ofHours(2);
+  private static final Duration FOR_TIMEOUTS = Duration.ofSeconds(20);
   private static final int NO_CAUSE = 0;
   private static final int CAUSE_FOUND = 1;
 
@@ -50,8 +53,16 @@ public final class DiagnoseApplication {
   private final Messages texts;
   private final PrintWriter out;
   private final PrintWriter err;
+  private final Duration forTimeouts;
 
-  DiagnoseApplication(Map<String, String> environment, PrintWriter out, PrintWriter err) {
+  /**
+   * For one command.
+   *
+   * @param forTimeouts how long requests that time out are tried again
+   */
+  DiagnoseApplication(
+      Map<String, String> environment, PrintWriter out, PrintWriter err, Duration forTimeouts) {
+    this.forTimeouts = forTimeouts;
     this.environment = environment;
     this.texts = Messages.of(DiagnoseApplication.class, TerminalLanguage.of(environment));
     this.out = out;
@@ -64,7 +75,8 @@ public final class DiagnoseApplication {
         new DiagnoseApplication(
                 System.getenv(),
                 new PrintWriter(System.out, true, StandardCharsets.UTF_8),
-                new PrintWriter(System.err, true, StandardCharsets.UTF_8))
+                new PrintWriter(System.err, true, StandardCharsets.UTF_8),
+                FOR_TIMEOUTS)
             .run(Json.read(arguments[0], DiagnoseRequest.class)));
   }
 
@@ -99,7 +111,10 @@ public final class DiagnoseApplication {
     UserKubeconfig kubeconfig =
         new UserKubeconfig(request.kubeconfig().map(Path::of), request.context(), environment);
     Snapshot snapshot =
-        gather(kubeconfig, new Diagnose.Input(request.namespace().get(), request.of(), RECENT));
+        gather(
+            kubeconfig,
+            new Diagnose.Input(request.namespace().get(), request.of(), RECENT),
+            request.json());
     if (file.isPresent()) {
       file.get().write(snapshot);
       err.println(texts.text("snapshot.written", file.get().file()));
@@ -107,13 +122,43 @@ public final class DiagnoseApplication {
     return answer(snapshot, texts.text("source.context", kubeconfig.context()), request.json());
   }
 
-  private Snapshot gather(UserKubeconfig kubeconfig, Diagnose.Input input) {
+  private Snapshot gather(UserKubeconfig kubeconfig, Diagnose.Input input, boolean json) {
     try (KubernetesClient client = kubeconfig.connect()) {
-      // A refusal shows after one request, and a new JVM's first connection costs no read its time.
-      client.raw("/api/v1/namespaces/" + input.namespace() + "/pods?limit=1");
-      return new Gatherer(client, InstantSource.system()).gather(input);
+      Gatherer gatherer = new Gatherer(client, InstantSource.system());
+      try (ProgressLines _ =
+          new ProgressLines(
+              seconds -> {
+                // A program that reads the JSON may have merged both streams.
+                if (!json) {
+                  err.println(
+                      "tasuki: "
+                          + texts.text(
+                              "progress", kubeconfig.server(), seconds, gatherer.answered()));
+                }
+              })) {
+        requireAnswer(client, input.namespace());
+        return gatherer.gather(input, LoadAwareDeadline.after(forTimeouts));
+      }
     } catch (KubernetesClientException e) {
       throw new DiagnoseFailure(NOT_READ, refusal(kubeconfig, input.namespace(), e));
+    }
+  }
+
+  /**
+   * A refusal shows after one request. On a busy machine the first TLS handshake of a new JVM alone
+   * may take longer than a request may, so a time-out is tried again.
+   */
+  private void requireAnswer(KubernetesClient client, String namespace) {
+    LoadAwareDeadline deadline = LoadAwareDeadline.after(forTimeouts);
+    for (int tries = 1; ; tries++) {
+      try {
+        client.raw("/api/v1/namespaces/" + namespace + "/pods?limit=1");
+        return;
+      } catch (KubernetesClientException e) {
+        if (!CauseText.isTimeout(e) || (tries > 1 && deadline.hasPassed())) {
+          throw e;
+        }
+      }
     }
   }
 
@@ -121,7 +166,11 @@ public final class DiagnoseApplication {
     String context = kubeconfig.context();
     if (e.getCode() <= 0) {
       String why = Sentences.in(CauseText.of(e), texts.language());
-      return texts.text("unreachable", kubeconfig.server(), context, why)
+      return texts.text(
+              CauseText.isTimeout(e) ? "timed-out" : "unreachable",
+              kubeconfig.server(),
+              context,
+              why)
           + Outbound.of(environment)
               .proxyFor(URI.create(kubeconfig.server()))
               .map(proxy -> " " + texts.text("unreachable.proxy", proxy))

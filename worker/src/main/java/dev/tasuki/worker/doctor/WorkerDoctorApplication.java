@@ -4,20 +4,15 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.doctor.CheckupReport;
-import dev.tasuki.protocol.doctor.Checkups;
 import dev.tasuki.values.message.TerminalLanguage;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** Looks at what a worker needs, and writes what it finds: {@code CONFIGURATION REPORT}. */
 public final class WorkerDoctorApplication {
-  /** An API server that is away takes three seconds, and one that hangs fifteen. */
-  private static final Duration LONGEST = Duration.ofSeconds(60);
-
   private static final int WRONG = 2;
 
   private WorkerDoctorApplication() {}
@@ -35,8 +30,7 @@ public final class WorkerDoctorApplication {
     Locale language = TerminalLanguage.of(environment);
     try (WorkerParts parts =
         new WorkerParts(configuration.get(), Secrets.ofThisProcess(), language)) {
-      new CheckupReport(new Checkups(LONGEST, language).runAndConfirm(parts.checkups()))
-          .write(Path.of(arguments[1]));
+      CheckupReport.write(Path.of(arguments[1]), parts.checkups(), language);
     }
     // Whoever still hangs is not waited for.
     System.exit(0);

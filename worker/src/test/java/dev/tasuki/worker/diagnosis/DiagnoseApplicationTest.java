@@ -15,9 +15,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -39,6 +41,8 @@ final class DiagnoseApplicationTest {
   private final Map<String, String> environment = new HashMap<>();
   private final Set<String> methods = ConcurrentHashMap.newKeySet();
   private volatile String denied = "/nothing";
+  private final Set<String> unansweredOnce = ConcurrentHashMap.newKeySet();
+  private Duration forTimeouts = Duration.ofMinutes(1);
   private Path folder;
   private HttpServer server;
 
@@ -151,6 +155,35 @@ final class DiagnoseApplicationTest {
     assertFails(diagnose("shop"), 3, "cannot reach the API server");
   }
 
+  @Test
+  void aReadThatTimesOutIsTriedAgain() throws IOException {
+    kubeconfig("{token: right}");
+    unansweredOnce.add("/api/v1/namespaces/shop");
+    Result result = diagnose("shop");
+    assertThat(unansweredOnce).isEmpty();
+    assertThat(result.out()).contains("No cause was found.").doesNotContain("timed out");
+    assertThat(result.code()).isZero();
+  }
+
+  /** The handshake never ends, as when this process gets too little processor time for it. */
+  @Test
+  void aTimeoutIsTriedAgainAndCalledATimeout() throws IOException {
+    try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      Path file = kubeconfig("{token: right}");
+      Files.writeString(
+          file,
+          Files.readString(file)
+              .replaceFirst("http://[0-9.:]+", "https://127.0.0.1:" + silent.getLocalPort()));
+      forTimeouts = Duration.ZERO;
+      Result result = diagnose("shop");
+      assertFails(result, 3, "timed out");
+      assertThat(result.err()).contains("still reading from").doesNotContain("VPN");
+      for (int tries = 0; tries < 2; tries++) {
+        silent.accept().close();
+      }
+    }
+  }
+
   private static void assertFails(Result result, int code, String message) {
     assertThat(result.err()).contains(message);
     assertThat(result.code()).isEqualTo(code);
@@ -160,6 +193,9 @@ final class DiagnoseApplicationTest {
   private void answer(HttpExchange exchange) throws IOException {
     methods.add(exchange.getRequestMethod());
     String path = exchange.getRequestURI().getPath();
+    if (unansweredOnce.remove(path)) {
+      return;
+    }
     int code = 200;
     if (!"Bearer right".equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
       code = 401;
@@ -228,7 +264,8 @@ final class DiagnoseApplicationTest {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int code =
-        new DiagnoseApplication(environment, new PrintWriter(out), new PrintWriter(err))
+        new DiagnoseApplication(
+                environment, new PrintWriter(out), new PrintWriter(err), forTimeouts)
             .run(
                 new DiagnoseRequest(
                     namespace,

@@ -77,6 +77,12 @@ public final class TemporalCheckup implements Checkup {
               NAMESPACE,
               messages.text("namespace.none", place.address(), place.namespace()),
               messages.text("namespace.none.fix", new OperatorLines(place).create()));
+      case DEADLINE_EXCEEDED ->
+          Diagnosis.broken(
+                  ADDRESS,
+                  messages.text("temporal.timed-out", place.address()),
+                  messages.text("temporal.timed-out.fix"))
+              .afterTimeout();
       default ->
           Diagnosis.broken(
               ADDRESS,
@@ -88,8 +94,7 @@ public final class TemporalCheckup implements Checkup {
   /** A server that requires TLS accepts a connection without it, and closes it without a word. */
   private static String awayFix(Temporal place, Status status) {
     boolean closed =
-        status.getCode() != Status.Code.DEADLINE_EXCEEDED
-            && !(status.getCause() instanceof ConnectException)
+        !(status.getCause() instanceof ConnectException)
             && !(status.getCause() instanceof UnknownHostException);
     return closed && place.access().tls().isEmpty() ? "temporal.closed.fix" : "temporal.away.fix";
   }

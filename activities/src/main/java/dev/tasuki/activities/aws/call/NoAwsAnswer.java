@@ -8,10 +8,16 @@ public final class NoAwsAnswer extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final boolean sent;
+  private final boolean timedOut;
 
-  public NoAwsAnswer(String message, boolean sent) {
+  public NoAwsAnswer(String message, boolean sent, boolean timedOut) {
     super(message);
     this.sent = sent;
+    this.timedOut = timedOut;
+  }
+
+  public boolean timedOut() {
+    return timedOut;
   }
 
   public TargetFailure failure() {

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.http.conn.ConnectTimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -188,16 +189,19 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
   private static NoAwsAnswer unanswered(
       AwsCall call, AwsGrant grant, Transmission transmission, RuntimeException thrown) {
     String where = "%s (%s, %s)".formatted(call, grant.account(), grant.region());
-    String cause = CauseText.of(thrown);
+    // A late request is aborted by closing its socket, which is all that the exception says.
+    boolean timedOut = transmission.timedOut() || CauseText.isTimeout(thrown);
+    String cause = CauseText.of(timedOut ? new TimeoutException() : thrown);
     if (thrown.getCause() instanceof ConnectTimeoutException
         || new NetworkFailures().read(thrown).orElse(null) instanceof TargetFailure.Unsent) {
-      return new NoAwsAnswer(Text.of("aws.unsent", where, cause).english(), false);
+      return new NoAwsAnswer(Text.of("aws.unsent", where, cause).english(), false, timedOut);
     }
     return new NoAwsAnswer(
         transmission.tooLarge()
             ? Text.of("aws.too-large", where).english()
             : Text.of("aws.unanswered", where, DurationText.write(call.timeout()), cause).english(),
-        true);
+        true,
+        timedOut);
   }
 
   RequestRates rates() {

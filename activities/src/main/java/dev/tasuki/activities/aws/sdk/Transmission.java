@@ -25,6 +25,7 @@ final class Transmission {
   private final Duration limit;
   private boolean begun;
   private boolean tooLarge;
+  private volatile boolean timedOut;
 
   Transmission(Runnable fence, Duration limit) {
     this.fence = fence;
@@ -40,11 +41,21 @@ final class Transmission {
     return tooLarge;
   }
 
+  boolean timedOut() {
+    return timedOut;
+  }
+
+  private void abortLate(ExecutableHttpRequest request) {
+    timedOut = true;
+    request.abort();
+  }
+
   private HttpExecuteResponse send(ExecutableHttpRequest request, ScheduledExecutorService timer)
       throws IOException {
     fence.run();
     begun = true;
-    Future<?> deadline = timer.schedule(request::abort, limit.toMillis(), TimeUnit.MILLISECONDS);
+    Future<?> deadline =
+        timer.schedule(() -> abortLate(request), limit.toMillis(), TimeUnit.MILLISECONDS);
     try {
       HttpExecuteResponse response = request.call();
       if (response.responseBody().isEmpty()) {

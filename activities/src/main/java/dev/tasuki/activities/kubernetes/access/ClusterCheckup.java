@@ -11,6 +11,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ErrorText;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -106,7 +107,11 @@ public final class ClusterCheckup implements Checkup {
     }
   }
 
-  /** What its identities may not do of these roles, or why it cannot be asked. */
+  /**
+   * What its identities may not do of these roles, or why it cannot be asked.
+   *
+   * @throws RunbookException {@code TARGET_TRANSIENT} after a time-out, which says nothing of them
+   */
   public List<String> lacking(ClusterRoles needed) {
     List<String> found = new ArrayList<>();
     for (Identity identity :
@@ -126,7 +131,11 @@ public final class ClusterCheckup implements Checkup {
                   rights.stream().map(Right::toString).collect(Collectors.joining(", "))));
         }
       } catch (KubernetesClientException e) {
-        return List.of(unreached(client.getMasterUrl().toString(), e).text());
+        Diagnosis failed = unreached(client.getMasterUrl().toString(), e);
+        if (failed.timedOut()) {
+          throw new RunbookException(RunbookError.TARGET_TRANSIENT, Text.literal(failed.text()), e);
+        }
+        return List.of(failed.text());
       }
     }
     return found;
@@ -174,6 +183,11 @@ public final class ClusterCheckup implements Checkup {
   }
 
   private Diagnosis unreached(String address, KubernetesClientException e) {
+    if (CauseText.isTimeout(e)) {
+      return Diagnosis.degraded(
+              part(), messages.text("timed-out", address), messages.text("timed-out.fix"))
+          .afterTimeout();
+    }
     String why =
         new KubernetesFailures()
             .read(e)

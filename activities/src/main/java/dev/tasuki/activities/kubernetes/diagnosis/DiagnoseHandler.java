@@ -4,14 +4,36 @@ import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.Diagnoser;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.time.InstantSource;
 
 /** Gathers a snapshot and applies the rules to it. */
 public record DiagnoseHandler(KubernetesClients clients, InstantSource clock)
     implements ReadingHandler<Diagnose.Input, Diagnose.Output> {
+  private static final int MOST_ATTEMPTS = 3;
+
   @Override
   public Diagnose.Output read(Diagnose.Input input, Attempt attempt) {
-    return Diagnoser.of(new Gatherer(clients.reading(attempt.call()), clock).gather(input));
+    Snapshot snapshot = new Gatherer(clients.reading(attempt.call()), clock).gather(input);
+    Diagnose.Output found = Diagnoser.of(snapshot);
+    if (found.causes().isEmpty() && attempt.readAttempt() < MOST_ATTEMPTS) {
+      failOnTimeout(snapshot);
+    }
+    return found;
+  }
+
+  /** The cause may be in what was not read in time, so Temporal is made to try again. */
+  private static void failOnTimeout(Snapshot snapshot) {
+    for (Unread unread : snapshot.unread()) {
+      if (unread.why() == Unread.Why.SLOW) {
+        throw new RunbookException(
+            RunbookError.TARGET_TRANSIENT, Text.of("diagnosis.timed-out", unread.what()));
+      }
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.kubernetes.diagnosis;
 
+import com.google.common.base.Throwables;
 import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
@@ -13,6 +14,8 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.time.LoadAwareDeadline;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -26,11 +29,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
  * Reads what the rules ask for, in rounds of concurrent requests. A read that is denied, fails or
- * is slow is named in the snapshot, and the others go on.
+ * is slow is named in the snapshot, and the others go on. Reads that have timed out are tried again
+ * when the others are done, as long as there is time.
  */
 public final class Gatherer {
   private static final int ROUNDS = 8;
@@ -43,8 +49,12 @@ public final class Gatherer {
   /** Leaves time to judge within one attempt of a read. */
   private static final Duration ALL_ROUNDS = Duration.ofSeconds(14);
 
+  /** As {@code RequestTimes} allows a list. */
+  private static final Duration RETRY = Duration.ofSeconds(15);
+
   private final KubernetesClient client;
   private final InstantSource clock;
+  private final AtomicInteger answered = new AtomicInteger();
 
   public Gatherer(KubernetesClient client, InstantSource clock) {
     this.client = client;
@@ -52,31 +62,91 @@ public final class Gatherer {
   }
 
   /**
-   * The snapshot.
+   * The snapshot, within the time of one attempt of a read.
    *
    * @throws RuntimeException that of the list of the namespace's pods, if it failed: without them
    *     nothing can be judged
    */
   public Snapshot gather(Diagnose.Input input) {
     long end = System.nanoTime() + ALL_ROUNDS.toNanos();
+    LongSupplier left = () -> Math.min(ONE_ROUND.toNanos(), end - System.nanoTime());
+    return gather(input, left, left);
+  }
+
+  /** The same for a user who waits: time-outs are tried again until the deadline, at least once. */
+  public Snapshot gather(Diagnose.Input input, LoadAwareDeadline forTimeouts) {
+    AtomicInteger retries = new AtomicInteger();
+    return gather(
+        input,
+        ONE_ROUND::toNanos,
+        () -> retries.getAndIncrement() > 0 && forTimeouts.hasPassed() ? 0 : RETRY.toNanos());
+  }
+
+  private Snapshot gather(Diagnose.Input input, LongSupplier forRound, LongSupplier forRetry) {
     SnapshotReads reader = new SnapshotReads(client, new Redaction());
-    Snapshot snapshot =
+    Snapshot empty =
         new Snapshot(clock.instant(), input, List.of(), Map.of(), List.of(), List.of());
+    Snapshot snapshot = followUp(empty, reader, forRound);
+    while (snapshot.unread().stream().anyMatch(one -> one.why() == Unread.Why.SLOW)) {
+      long time = forRetry.getAsLong();
+      if (time <= 0) {
+        break;
+      }
+      Snapshot open = withoutTimeouts(snapshot);
+      List<Read> again = Reads.next(open);
+      snapshot = followUp(with(open, again, answers(reader, again, time)), reader, forRound);
+    }
+    return requirePods(snapshot);
+  }
+
+  /** Reads what the rules ask for, and then what they ask for with those answers. */
+  private Snapshot followUp(Snapshot begun, SnapshotReads reader, LongSupplier forRound) {
+    Snapshot snapshot = begun;
     for (int round = 0; round <= ROUNDS; round++) {
       List<Read> reads = Reads.next(snapshot);
       if (reads.isEmpty()) {
         break;
       }
-      long time = round == ROUNDS ? 0 : Math.min(ONE_ROUND.toNanos(), end - System.nanoTime());
+      long time = round == ROUNDS ? 0 : forRound.getAsLong();
       snapshot = with(snapshot, reads, answers(reader, reads, time));
     }
     return snapshot;
   }
 
-  private static List<Future<SnapshotReads.Answer>> answers(
+  /** How many reads have been answered so far; any thread may ask. */
+  public int answered() {
+    return answered.get();
+  }
+
+  private static Snapshot withoutTimeouts(Snapshot snapshot) {
+    return new Snapshot(
+        snapshot.at(),
+        snapshot.asked(),
+        snapshot.objects(),
+        snapshot.logs(),
+        snapshot.answered(),
+        snapshot.unread().stream().filter(one -> one.why() != Unread.Why.SLOW).toList());
+  }
+
+  private static Snapshot requirePods(Snapshot snapshot) {
+    String pods = pods(snapshot).key();
+    if (snapshot.unread().contains(new Unread(pods, Unread.Why.SLOW, ""))) {
+      throw new RunbookException(
+          RunbookError.TARGET_TRANSIENT, Text.of("diagnosis.timed-out", pods));
+    }
+    return snapshot;
+  }
+
+  private static Read pods(Snapshot snapshot) {
+    return new Read.All("Pod", snapshot.asked().namespace());
+  }
+
+  /** On platform threads: virtual ones do not take turns while they load classes or parse. */
+  private List<Future<SnapshotReads.Answer>> answers(
       SnapshotReads reader, List<Read> reads, long nanos) {
     try (ExecutorService threads =
-        Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("diagnosis").factory())) {
+        Executors.newFixedThreadPool(
+            AT_ONCE, Thread.ofPlatform().daemon().name("diagnosis").factory())) {
       return threads.invokeAll(
           reads.stream()
               .<Callable<SnapshotReads.Answer>>map(read -> () -> inTurn(reader, read))
@@ -93,10 +163,12 @@ public final class Gatherer {
    * Many alerts at once fill the worker's connections. Each try waits for one, until the round
    * ends.
    */
-  private static SnapshotReads.Answer inTurn(SnapshotReads reader, Read read) {
+  private SnapshotReads.Answer inTurn(SnapshotReads reader, Read read) {
     while (true) {
       try {
-        return reader.read(read);
+        SnapshotReads.Answer answer = reader.read(read);
+        answered.incrementAndGet();
+        return answer;
       } catch (RuntimeException e) {
         boolean busy =
             Stream.of(e, e.getCause())
@@ -115,15 +187,14 @@ public final class Gatherer {
       Snapshot earlier, List<Read> reads, List<Future<SnapshotReads.Answer>> answers) {
     List<ApiObject> objects = new ArrayList<>(earlier.objects());
     Map<String, List<LogLine>> logs = new HashMap<>(earlier.logs());
-    List<String> answered = new ArrayList<>(earlier.answered());
+    List<String> whole = new ArrayList<>(earlier.answered());
     List<Unread> unread = new ArrayList<>(earlier.unread());
-    Read pods = new Read.All("Pod", earlier.asked().namespace());
     for (int i = 0; i < reads.size(); i++) {
       Read read = reads.get(i);
       Future<SnapshotReads.Answer> future = answers.get(i);
       if (future.state() != Future.State.SUCCESS) {
-        if (read.equals(pods)) {
-          throw fatal(future, read);
+        if (read.equals(pods(earlier)) && !timedOut(future)) {
+          Throwables.throwIfUnchecked(future.exceptionNow());
         }
         unread.add(unread(read, future));
         continue;
@@ -132,24 +203,20 @@ public final class Gatherer {
       objects.addAll(answer.objects());
       answer.log().ifPresent(lines -> logs.put(read.key(), lines));
       if (answer.whole()) {
-        answered.add(read.key());
+        whole.add(read.key());
       } else {
         unread.add(new Unread(read.key(), Unread.Why.TOO_MANY, ""));
       }
     }
-    return new Snapshot(clock.instant(), earlier.asked(), objects, logs, answered, unread);
+    return new Snapshot(clock.instant(), earlier.asked(), objects, logs, whole, unread);
   }
 
-  private static RuntimeException fatal(Future<?> future, Read read) {
-    return !future.isCancelled() && future.exceptionNow() instanceof RuntimeException failure
-        ? failure
-        : new RunbookException(
-            RunbookError.TARGET_TRANSIENT,
-            Text.of("diagnosis.pods-slow", read.key(), ONE_ROUND.toSeconds()));
+  private static boolean timedOut(Future<?> failed) {
+    return failed.isCancelled() || CauseText.isTimeout(failed.exceptionNow());
   }
 
   private static Unread unread(Read read, Future<?> future) {
-    if (future.isCancelled()) {
+    if (timedOut(future)) {
       return new Unread(read.key(), Unread.Why.SLOW, "");
     }
     Throwable failure = future.exceptionNow();
