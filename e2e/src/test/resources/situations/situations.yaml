@@ -18,7 +18,7 @@
 #   stops       how many serving pods the fix may stop; none unless named
 # afterwards  steps that put back what is outside the namespace
 # alone       it changes a node, so nothing else runs meanwhile
-# sample      it runs in every build
+# sample      .ci/run runs it
 
 # A release fails
 
@@ -75,7 +75,8 @@ second-container:
   steps:
     - deploy: {}
     - ready
-    - deploy: { beside: { name: shipper, image: "127.0.0.1:5000/app:v1", command: [sh, -c, "echo FATAL: no log sink; exit 6"] } }
+    # Without a probe the pod is Ready between two crashes, and the Deployment's own rollout then removes a serving pod.
+    - deploy: { beside: { name: shipper, readinessProbe: { tcpSocket: { port: 15000 } }, image: "127.0.0.1:5000/app:v1", command: [sh, -c, "echo FATAL: no log sink; exit 6"] } }
     - shows: '"restartCount":[1-9]'
   findings: [{ says: [container shipper, exit 6, no log sink, roll back to revision 1] }]
   fixes: [{ says: [is healthy] }]

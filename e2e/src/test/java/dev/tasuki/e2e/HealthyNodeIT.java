@@ -6,15 +6,15 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.process.Await;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A node that is healthy again, or gone, is not replaced, whatever users say by then. */
 @ExtendWith(SharedSandbox.class)
-@Timeout(600)
 final class HealthyNodeIT {
   @Test
   void aNodeThatIsReadyAgainWhenPeopleApproveIsLeftAlone(Sandbox sandbox) {
@@ -50,8 +50,9 @@ final class HealthyNodeIT {
     assertThat(recovery.awaitEnd(first).state()).isEqualTo(RunState.NO_ACTION);
 
     sandbox.kubernetes().nodeReady(recovery.node(), false);
+    // Until Temporal has closed the first run, a repeat of the alert still joins it.
+    assertThat(Await.until(Duration.ofMinutes(1), () -> !recovery.alert().equals(first))).isTrue();
     String second = recovery.alert();
-    assertThat(second).isNotEqualTo(first);
     recovery.awaitQuestion(second);
 
     sandbox.kubernetes().nodeReady(recovery.node(), true);

@@ -127,17 +127,11 @@ public record Recovery(
     return SampleAlert.nodeNotReady(sandbox.clusterName(), node, status, since, annotations);
   }
 
-  /** Sends the alert, again after a 503 as Alertmanager does; the id of the run that it means. */
+  /** Sends the alert; the id of the run that it means. */
   public String alert() {
-    AtomicReference<StarterApi.Answer> last = new AtomicReference<>();
-    var _ =
-        Await.until(
-            PATIENCE,
-            () -> {
-              last.set(sandbox.sendAlert(body("firing")));
-              return last.get().status() != 503;
-            });
-    StarterApi.Answer answer = last.get();
+    String body = body("firing");
+    sandbox.systems().alerted(body);
+    StarterApi.Answer answer = AlertPosts.answerTo(() -> sandbox.postAlert(body));
     assertThat(answer.status()).as(answer.body()).isEqualTo(202);
     return runs(answer).getFirst();
   }

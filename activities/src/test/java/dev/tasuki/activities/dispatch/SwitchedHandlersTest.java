@@ -1,7 +1,6 @@
 package dev.tasuki.activities.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.activities.outbound.Systems;
@@ -126,7 +125,9 @@ class SwitchedHandlersTest {
         };
     ActionCall call =
         Calls.of(new TreeMap<>(Map.of("system", "cache", "method", "POST", "path", "/purge")));
-    assertThatThrownBy(() -> temporal.call("http.request", call, ActionAnswer.class));
+    Throwable thrown =
+        catchThrowable(() -> temporal.call("http.request", call, ActionAnswer.class));
+    assertThat(ThroughTemporal.failureOf(thrown).code()).isEqualTo(RunbookError.PAUSED.id());
     assertThat(frozen).containsExactly(true);
   }
 

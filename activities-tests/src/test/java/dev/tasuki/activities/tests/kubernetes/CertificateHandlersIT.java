@@ -1,5 +1,6 @@
 package dev.tasuki.activities.tests.kubernetes;
 
+import static dev.tasuki.activities.tests.kubernetes.LostWorker.assertLost;
 import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -88,10 +89,9 @@ class CertificateHandlersIT {
     RealAttempt attempt = RealAttempt.approved(look.facts());
 
     // The note is written, and the worker lost before the condition; then after it.
-    assertThatThrownBy(
-        () -> handlers.act(RenewCertificate.CONTRACT, renew(), attempt.lostAfter(1)));
+    assertLost(() -> handlers.act(RenewCertificate.CONTRACT, renew(), attempt.lostAfter(1)));
     assertThat(onCluster.accepted("patch", "certificates/status")).isZero();
-    assertThatThrownBy(
+    assertLost(
         () ->
             handlers.act(
                 RenewCertificate.CONTRACT,

@@ -1,9 +1,9 @@
 package dev.tasuki.activities.tests.kubernetes;
 
+import static dev.tasuki.activities.tests.kubernetes.LostWorker.assertLost;
 import static dev.tasuki.activities.tests.kubernetes.Refusals.assertRefused;
 import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.node.NodeLogs;
@@ -78,7 +78,7 @@ class NodeLogsIT {
     assertThat(look.toString()).contains("s3://evidence/inc-7/").doesNotContain("signature");
     RealAttempt attempt = RealAttempt.approved(look.facts());
     PacedAttempt lost = new PacedAttempt(attempt, () -> {}).lostAfter(1);
-    assertThatThrownBy(() -> handlers.act(NodeLogs.CONTRACT, into("evidence"), lost));
+    assertLost(() -> handlers.act(NodeLogs.CONTRACT, into("evidence"), lost));
     String uid = diagnostic().get().getMetadata().getUid();
     assertThat(destination())
         .startsWith("https://evidence.example.com/inc-7/")

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.tests.kubernetes;
 
+import static dev.tasuki.activities.tests.kubernetes.LostWorker.assertLost;
 import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -65,7 +66,7 @@ class PodHandlersIT {
     assertThat(look.effects()).anyMatch(line -> line.contains("evicted-1: Failed, Evicted"));
     RealAttempt first = RealAttempt.approved(look.facts()).lostAfter(1);
 
-    assertThatThrownBy(() -> handlers.act(PrunePods.CONTRACT, prune(false), first));
+    assertLost(() -> handlers.act(PrunePods.CONTRACT, prune(false), first));
     onCluster.assertAccepted(1, "delete", "pods");
     Outcome<PrunePods.Output> outcome =
         handlers.act(PrunePods.CONTRACT, prune(false), first.again());
@@ -287,7 +288,7 @@ class PodHandlersIT {
     Look look = handlers.look(SetResources.CONTRACT, raise, constant(RealAttempt.ungated()));
     RealAttempt first = constant(RealAttempt.approved(look.facts())).lostAfter(1);
 
-    assertThatThrownBy(() -> handlers.act(SetResources.CONTRACT, raise, first));
+    assertLost(() -> handlers.act(SetResources.CONTRACT, raise, first));
     SetResources.Output output = handlers.output(SetResources.CONTRACT, raise, first.again());
 
     assertThat(output.changed()).isTrue();

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.tests.kubernetes;
 
+import static dev.tasuki.activities.tests.kubernetes.LostWorker.assertLost;
 import static dev.tasuki.activities.tests.kubernetes.Refusals.assertStale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -38,8 +39,7 @@ class QuarantineHandlersIT {
     assertThat(shop.pod(suspect).get().getMetadata().getLabels()).isEqualTo(labels);
     RealAttempt first = RealAttempt.approved(look.facts());
 
-    assertThatThrownBy(
-        () -> handlers.act(QuarantinePods.CONTRACT, cutOff(suspect), first.lostAfter(1)));
+    assertLost(() -> handlers.act(QuarantinePods.CONTRACT, cutOff(suspect), first.lostAfter(1)));
     assertThat(shop.pod(suspect).get().getMetadata().getLabels())
         .as("the policy comes first")
         .isEqualTo(labels);
