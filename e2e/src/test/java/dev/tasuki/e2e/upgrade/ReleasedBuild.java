@@ -83,7 +83,7 @@ record ReleasedBuild(int format, Path folder) {
             .findFirst()
             .orElseThrow();
     try (FileSystem files = FileSystems.newFileSystem(jar);
-        Stream<Path> library = Files.walk(files.getPath("dev", "tasuki", "library"))) {
+        Stream<Path> library = Files.walk(files.getPath("dev", "tasuki"))) {
       return Files.readString(
           library.filter(file -> file.endsWith(name)).findFirst().orElseThrow());
     }

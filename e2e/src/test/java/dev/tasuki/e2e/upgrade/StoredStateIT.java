@@ -25,16 +25,15 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The latest release works with a journal and encrypted histories, and is then replaced by this
- * version. {@link UpgradeIT} has runs in every state, from every release.
+ * A release works with a journal and encrypted histories, and is then replaced by this version.
+ * {@link UpgradeIT} has runs in every state, from every release.
  */
-@Timeout(1500) // The first time, it also builds a release.
 final class StoredStateIT {
   private static final String FREEZES = "/api/v1/freezes";
   private static final String INCIDENTS = "/api/v1/incidents";
@@ -43,10 +42,16 @@ final class StoredStateIT {
   /** What a worker knows of freezes may be so old, and nothing shows when it has heard. */
   private static final Duration FREEZE_TAKES_EFFECT = Duration.ofSeconds(5);
 
-  @Test
-  void runsIncidentsFreezesAndTheJournalOfTheLatestReleaseGoOnAndVerify(
-      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
-    ReleasedBuild release = ReleasedBuild.fetch(ReleasedBuild.formats().getLast());
+  /** The first release had no journal and no incidents; {@link UpgradeIT} covers its runs. */
+  static List<Integer> formats() throws IOException {
+    return ReleasedBuild.formats().stream().filter(format -> format > 1).toList();
+  }
+
+  @ParameterizedTest(name = "format {0}")
+  @MethodSource("formats")
+  void runsIncidentsFreezesAndTheJournalOfAReleaseGoOnAndVerify(
+      int format, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
+    ReleasedBuild release = ReleasedBuild.fetch(format);
     SandboxOptions options = SandboxOptions.quiet(ReleasedBuild.HOME, folder.resolve("sandbox"));
     try (Sandbox sandbox = Sandbox.prepare(options.withNodes(30));
         TeamServers team = new TeamServers(folder.resolve("team"), sandbox, release)) {
@@ -101,13 +106,9 @@ final class StoredStateIT {
       assertThat(after.toString()).contains("Tasuki was upgraded");
       assertThat(after.findValue("duties")).hasSameSizeAs(before.findValue("duties"));
       assertThat(finalReportDue(after))
-          .as("the end of day 30 in Tokyo, where the release counted 720 hours")
+          .as("the end of day 30 in Tokyo; format 2 counted 720 hours")
           .isEqualTo(
-              finalReportDue(before)
-                  .atZone(ZoneId.of("Asia/Tokyo"))
-                  .truncatedTo(ChronoUnit.DAYS)
-                  .minusSeconds(1)
-                  .toInstant());
+              format == 2 ? endOfTheDayBefore(finalReportDue(before)) : finalReportDue(before));
       assertThat(incident).endsWith("-0001");
       assertThat(openIncident(sandbox, "Search is slow")).endsWith("-0002");
 
@@ -119,6 +120,13 @@ final class StoredStateIT {
         assertThat(tasuki("evidence", "verify", bundle)).contains("from its start to its end");
       }
     }
+  }
+
+  private static Instant endOfTheDayBefore(Instant time) {
+    return time.atZone(ZoneId.of("Asia/Tokyo"))
+        .truncatedTo(ChronoUnit.DAYS)
+        .minusSeconds(1)
+        .toInstant();
   }
 
   private static Instant finalReportDue(JsonNode incident) {
