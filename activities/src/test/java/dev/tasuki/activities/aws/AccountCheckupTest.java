@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AccountCheckupTest {
   @AutoClose private final LoopbackServer sts = new LoopbackServer(this::serve);
   private int status = 200;
+  private volatile boolean silent;
   private String account = "123456789012";
 
   private TasukiConfiguration empty;
@@ -38,6 +39,9 @@ class AccountCheckupTest {
   }
 
   private void serve(HttpExchange exchange) throws IOException {
+    if (silent) {
+      return;
+    }
     String answer =
         status == 200
             ? """
@@ -80,5 +84,13 @@ class AccountCheckupTest {
     assertThat(look().line()).contains("cannot be used: AWS answered 403 InvalidClientTokenId");
     sts.close();
     assertThat(look().line()).contains("cannot be used: nothing could be sent");
+  }
+
+  @Test
+  void aTimeoutIsNotBlamedOnTheCredentials() {
+    silent = true;
+    Diagnosis found = look();
+    assertThat(found.timedOut()).isTrue();
+    assertThat(found.line()).contains("timed out").doesNotContain("cannot be used");
   }
 }

@@ -19,9 +19,13 @@ public record DiagnoseHandler(KubernetesClients clients, InstantSource clock)
 
   @Override
   public Diagnose.Output read(Diagnose.Input input, Attempt attempt) {
-    Snapshot snapshot = new Gatherer(clients.reading(attempt.call()), clock).gather(input);
+    return judge(
+        new Gatherer(clients.reading(attempt.call()), clock).gather(input), attempt.readAttempt());
+  }
+
+  static Diagnose.Output judge(Snapshot snapshot, int attempt) {
     Diagnose.Output found = Diagnoser.of(snapshot);
-    if (found.causes().isEmpty() && attempt.readAttempt() < MOST_ATTEMPTS) {
+    if (found.causes().isEmpty() && attempt < MOST_ATTEMPTS) {
       failOnTimeout(snapshot);
     }
     return found;
