@@ -541,6 +541,10 @@
               <exclude>${excluded.its}</exclude>
             </excludes>
             <runOrder>alphabetical</runOrder>
+            <properties>
+              <!-- The run order is for classes. Without this line, Failsafe would sort their methods too. -->
+              <configurationParameters>junit.jupiter.testmethod.order.default=org.junit.jupiter.api.MethodOrderer$OrderAnnotation</configurationParameters>
+            </properties>
             <environmentVariables>
               <!-- Temporal and the control plane collect garbage less often: more memory, less processor time. -->
               <GOGC>400</GOGC>

@@ -177,6 +177,7 @@ final class AlertSourcesIT {
                 .findFirst();
     assertThat(Await.until(PATIENCE, () -> offer.get().isPresent())).isTrue();
 
+    slack.waitLonger();
     slack.clickAs(hanako.slackUser(), offer.get().orElseThrow().ts(), RunButtons.EXECUTE);
     assertThat(
             Await.until(

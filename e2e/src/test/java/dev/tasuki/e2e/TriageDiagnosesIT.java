@@ -133,6 +133,7 @@ final class TriageDiagnosesIT {
                             Stream.of(diagnosis, RunButtons.EXECUTE)
                                 .allMatch(Json.write(it.blocks())::contains))
                     .findFirst());
+    slack.waitLonger();
     slack.clickAs(hanako.slackUser(), offer.ts(), RunButtons.EXECUTE);
     var _ = await(() -> slack.modal(hanako.slackUser()).filter(it -> it.json().has("submit")));
     slack.submit(hanako.slackUser(), sandbox.clusterName());

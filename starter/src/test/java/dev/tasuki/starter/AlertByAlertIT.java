@@ -155,13 +155,25 @@ final class AlertByAlertIT {
 
   @Test
   void anAlertThatStartsNothingIsAnsweredWithTheRunbookAndWhatIsMissing() {
+    double failed = counted("trigger-failed");
+    double unknown = counted("target-unknown");
     saysWhy(labels("cluster", "prod-a"), "TSK201", "no label \"node\"", "parameter \"node\"");
     saysWhy(labels("cluster", "Prod-A", "node", "n1"), "TSK303", "\"Prod-A\"", "prod-a");
     saysWhy(labels("cluster", "prod-b", "node", "n1"), "TSK319", "\"prod-b\"", "alerts.am.targets");
     saysWhy(labels("cluster", "prod-a", "node", "10.0.1.16:9100"), "TSK303", "10.0.1.16:9100");
-    assertThat(starter.manage("/metrics").body())
-        .contains("tasuki_alerts_total{integration=\"am\",outcome=\"trigger-failed\"} 1.0")
-        .contains("tasuki_alerts_total{integration=\"am\",outcome=\"target-unknown\"} 1.0");
+    assertThat(counted("trigger-failed")).isEqualTo(failed + 1);
+    assertThat(counted("target-unknown")).isEqualTo(unknown + 1);
+  }
+
+  private static double counted(String outcome) {
+    String series = "tasuki_alerts_total{integration=\"am\",outcome=\"%s\"} ".formatted(outcome);
+    return starter
+        .manage("/metrics")
+        .body()
+        .lines()
+        .filter(line -> line.startsWith(series))
+        .mapToDouble(line -> Double.parseDouble(line.substring(series.length())))
+        .sum();
   }
 
   @Test

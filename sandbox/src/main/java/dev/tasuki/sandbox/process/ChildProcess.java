@@ -3,6 +3,7 @@ package dev.tasuki.sandbox.process;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.time.LoadAwareDeadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +15,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -172,7 +174,10 @@ public final class ChildProcess implements AutoCloseable {
 
   private boolean waitFor(Duration atMost) {
     try {
-      return process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = LoadAwareDeadline.after(atMost).await(process.onExit());
+      return true;
+    } catch (TimeoutException | ExecutionException stillThere) {
+      return false;
     } catch (InterruptedException e) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();

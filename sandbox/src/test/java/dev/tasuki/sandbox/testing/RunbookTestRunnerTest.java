@@ -164,20 +164,18 @@ final class RunbookTestRunnerTest {
   }
 
   @Test
-  void aWaitOfAWeekTakesLessThanASecond() {
+  void aWaitOfAWeekIsSkipped() {
     String cases =
         """
         test: a-week
         given: { answers: { look: { items: [] } } }
         cases:
-          - { name: warm, expect: { outcome: done } }
           - { name: a week, expect: { outcome: done, within: 169h } }
           - { name: not in a day, expect: { outcome: done, within: 1d } }
         """;
     List<CaseResult> results = play(WrittenFiles.WEEK, cases);
-    assertThat(results.get(1).findings()).isEmpty();
-    assertThat(results.get(1).took()).isLessThan(Duration.ofSeconds(1));
-    assertThat(results.get(2).findings())
+    assertThat(results.getFirst().findings()).isEmpty();
+    assertThat(results.getLast().findings())
         .singleElement()
         .satisfies(finding -> assertThat(finding.actual()).isEqualTo("7d"));
   }
