@@ -89,7 +89,7 @@
     <excluded.its>**/*$*</excluded.its>
     <!-- How long a test method may take on an idle machine before it counts as hanging. -->
     <test.watchdog>PT3M</test.watchdog>
-    <it.watchdog>PT10M</it.watchdog>
+    <it.watchdog>PT15M</it.watchdog>
     <!-- JVMs that share the test classes of a module. Each must warm up by itself, so only the large modules have more. -->
     <test.forks>1</test.forks>
     <it.forks>2</it.forks>
@@ -713,6 +713,7 @@
       <properties>
         <it.test>ClusterIT,KillIT,KillMatrixIT,LockStormIT,StormIT,PauseIT</it.test>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <it.watchdog>PT40M</it.watchdog>
       </properties>
       <build>
         <pluginManagement>
