@@ -85,7 +85,9 @@ final class UpgradeIT {
         release
             .libraryFile("node-replace.yaml")
             .replace("runbook: node-replace", "runbook: impatient-replace")
+            // No alert is to start the copy. From format 3 on, a trigger names a kind of failure.
             .replace("KubeNode", "Impatient")
+            .replace("when: alert.failure", "when: has(alert.labels.impatient) && alert.failure")
             .replace("default: 5m", "default: 5s")
             .replace("within: 15m", "within: 5s"));
     // Its definition is over 64 KiB, so that it goes to the payload store.
