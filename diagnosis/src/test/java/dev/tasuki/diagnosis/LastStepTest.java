@@ -236,4 +236,44 @@ class LastStepTest {
         .extracting(Cause::kind, Cause::reason)
         .containsExactly(CauseKind.READINESS_PROBE, reason);
   }
+
+  @ParameterizedTest
+  @CsvSource({"apii,true", "api,false"})
+  void aNewServiceThatAnIngressSendsToMustSelectPods(String app, boolean wrong) {
+    Snapshot service =
+        adding(
+            HEALTHY,
+            "Service",
+            "shop",
+            "'spec':{'selector':{'app':'%s'},'ports':[{'port':80,'targetPort':8000}]}"
+                .formatted(app));
+    Snapshot routed =
+        adding(
+            service,
+            "Ingress",
+            "shop",
+            "'spec':{'defaultBackend':{'service':{'name':'shop','port':{'number':80}}}},'status':{'loadBalancer':{'ingress':[{'ip':'192.0.2.1'}]}}");
+
+    assertThat(Diagnoser.of(routed).causes())
+        .extracting(cause -> cause.kind() + " " + cause.object())
+        .isEqualTo(wrong ? List.of("SERVICE_SELECTOR Service/shop") : List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"http://inventorry:8080,true", "http://inventory:8080,false"})
+  void aMistypedAddressIsALeadWhileNoLogComplainsOfIt(String address, boolean lead) {
+    Snapshot edited =
+        Recordings.setting(
+            HEALTHY,
+            "Deployment/cart",
+            "/spec/template/spec/containers",
+            "[{'name':'cart','env':[{'name':'STOCK_URL','value':'%s'}]}]".formatted(address));
+
+    Diagnose.Output found = Diagnoser.of(edited);
+
+    assertThat(found.causes()).isEmpty();
+    assertThat(found.leads())
+        .extracting(Lead::object)
+        .isEqualTo(lead ? List.of("Deployment/cart") : List.of());
+  }
 }

@@ -8,6 +8,7 @@ import dev.tasuki.cli.OutputCommand;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.copy.CopyCheck;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.library.ServiceTiers;
@@ -69,12 +70,28 @@ public final class CheckCommand extends OutputCommand {
           .values()
           .forEach(problems::addAll);
     } else {
-      problems.addAll(Library.check(files, folders, StandardCatalogue.get(), around));
+      problems.addAll(checkWith(folders, around));
     }
     copies(folders);
     long errors = problems.stream().filter(p -> p.severity() == Severity.ERROR).count();
     terminal().print(output == Output.json ? ProblemRenderer.json(problems) + "\n" : told(errors));
     return errors == 0 ? ExitCode.DONE : ExitCode.NO;
+  }
+
+  /** If the settings name a file that has errors, those errors are shown too. */
+  private List<Problem> checkWith(List<Path> folders, Optional<TasukiConfiguration> around)
+      throws IOException {
+    List<Problem> found = Library.check(files, folders, StandardCatalogue.get(), around);
+    if (!files.isEmpty()
+        || found.stream().noneMatch(one -> one.code() == RunbookError.FILE_NOT_SOUND)) {
+      return found;
+    }
+    for (Path folder : folders) {
+      if (Files.isDirectory(folder)) {
+        folder(folder);
+      }
+    }
+    return Library.check(files, folders, StandardCatalogue.get(), around);
   }
 
   /** Then the blocks that they name are in the bundle, and in no folder. */

@@ -384,4 +384,19 @@ public class LocalCommandsTest {
         folder.resolve("tasuki.yml"),
         "runbooks: [ \"" + SIX.toAbsolutePath().normalize() + "\" ]\nshipped: []\n" + PEOPLE);
   }
+
+  @Test
+  void theMistakeOfABlockThatTheSettingsNameIsShownByACheckOfTheSettings() throws IOException {
+    Files.writeString(
+        Files.createDirectory(folder.resolve("own")).resolve("note.yaml"),
+        "block: note\ntitle: Note it\nsteps:\n  - { id: read, action: kubernetes.lisst }\n");
+    String settings =
+        "runbooks: [own]\nrunbook-settings: { node-replace: { steps: { before-change: [{ run: note }] } } }\n";
+    Path config = Files.writeString(folder.resolve("tasuki.yml"), settings + PEOPLE);
+
+    CommandRun run = CommandRun.of(Map.of(), "check", "--config", config.toString());
+
+    assertThat(run.code).isEqualTo(1);
+    assertThat(run.out).contains("TSK114", "note.yaml:4:", "kubernetes.lisst");
+  }
 }

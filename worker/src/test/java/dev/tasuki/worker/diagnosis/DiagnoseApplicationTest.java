@@ -30,6 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -48,6 +50,7 @@ final class DiagnoseApplicationTest {
   private volatile String denied = "/nothing";
   private final Set<String> unansweredOnce = ConcurrentHashMap.newKeySet();
   private Duration forTimeouts = Duration.ofMinutes(1);
+  private volatile List<String> pods = List.of();
   private Path folder;
   private HttpServer server;
 
@@ -209,12 +212,19 @@ final class DiagnoseApplicationTest {
     } else if (path.equals("/api/v1/namespaces/shoop")) {
       code = 404;
     }
+    String query = String.valueOf(exchange.getRequestURI().getQuery());
+    String items =
+        path.endsWith("/pods")
+            ? pods.stream()
+                .filter(pod -> !query.contains("phase!=Succeeded") || !pod.contains("Succeeded"))
+                .collect(Collectors.joining(","))
+            : "";
     String body =
         code != 200
             ? "{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"code\": %d}".formatted(code)
             : path.equals("/api/v1/namespaces/shop")
                 ? "{\"metadata\": {\"name\": \"shop\"}}"
-                : "{\"metadata\": {}, \"items\": []}";
+                : "{\"metadata\": {}, \"items\": [" + items + "]}";
     try (exchange) {
       exchange.sendResponseHeaders(code, body.length());
       exchange.getResponseBody().write(body.getBytes(UTF_8));
@@ -357,5 +367,22 @@ final class DiagnoseApplicationTest {
             "late was not diagnosed",
             "Diagnosed 3 of 4")
         .doesNotContain("shop-healthy");
+  }
+
+  @Test
+  void thousandsOfFinishedPodsDoNotCrowdOutOneThatFails() throws IOException {
+    kubeconfig("{token: right}");
+    String pod =
+        "{\"metadata\":{\"namespace\":\"shop\",\"name\":\"%s\"},\"spec\":{},\"status\":{\"phase\":\"%s\"}}";
+    pods =
+        Stream.concat(
+                IntStream.range(0, 3_100).mapToObj(i -> pod.formatted("done-" + i, "Succeeded")),
+                Stream.of(pod.formatted("waits", "Pending")))
+            .toList();
+
+    Result result = diagnose("shop");
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.out()).contains("Pod/waits").doesNotContain("too many");
   }
 }

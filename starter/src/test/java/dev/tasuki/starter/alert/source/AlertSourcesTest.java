@@ -348,4 +348,26 @@ final class AlertSourcesTest {
                 .line())
         .contains("bdoy");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "redis://:hunter2secret@cache:6379",
+        "mysql -uroot -phunter2secret shop",
+        "https://ci.example.com/job?access_token=hunter2secret"
+      })
+  void aSecretInALabelAnAnnotationOrTheLinkOfAnAlertIsMasked(String leak) {
+    ObjectNode post = Json.read(sample("alertmanager"), ObjectNode.class);
+    ObjectNode first =
+        ((ObjectNode) post.at("/alerts/0"))
+            .put("generatorURL", "https://admin:hunter2secret@prometheus.example.com/graph");
+    first.withObjectProperty("labels").put("target", leak);
+    first.withObjectProperty("annotations").put("summary", "cannot reach " + leak);
+
+    Alert alert = alert("alertmanager", post.toString());
+
+    assertThat(alert.toString())
+        .contains("cannot reach", "prometheus.example.com")
+        .doesNotContain("hunter2secret");
+  }
 }
