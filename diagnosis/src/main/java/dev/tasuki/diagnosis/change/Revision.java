@@ -5,13 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
-import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Pod;
-import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.json.Json;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /**
  * One template that a workload had.
@@ -23,22 +20,33 @@ public record Revision(ApiObject resource, long number, JsonNode template, List<
     pods = List.copyOf(pods);
   }
 
-  /** The oldest first. */
-  static List<Revision> of(Cluster cluster, Workload workload) {
-    return Stream.of("ReplicaSet", "ControllerRevision")
-        .flatMap(kind -> cluster.ownedBy(workload.resource(), kind))
-        .map(
-            one ->
-                new Revision(
-                    one,
-                    number(one),
-                    released(
-                        one.at(one.is("ReplicaSet") ? "/spec/template" : "/data/spec/template")),
-                    workload.pods().stream().filter(pod -> isOf(pod, one)).toList()))
-        .sorted(
-            Comparator.comparingLong((Revision one) -> one.number())
-                .thenComparing(one -> one.resource().created()))
-        .toList();
+  /** Of a ReplicaSet or a ControllerRevision, with those of these pods that are its own. */
+  public static Revision of(ApiObject resource, List<Pod> pods) {
+    return new Revision(
+        resource,
+        number(resource),
+        released(podTemplate(resource)),
+        pods.stream()
+            .filter(pod -> isOf(pod.resource().owner(), pod.resource().labels(), resource))
+            .toList());
+  }
+
+  public String name() {
+    return resource.name();
+  }
+
+  /** As Kubernetes keeps it. */
+  public JsonNode podTemplate() {
+    return podTemplate(resource);
+  }
+
+  private static JsonNode podTemplate(ApiObject revision) {
+    return revision.at(revision.is("ReplicaSet") ? "/spec/template" : "/data/spec/template");
+  }
+
+  /** Whether a pod with this owner and these labels has its template. */
+  public boolean owns(String owner, Map<String, String> labels) {
+    return isOf(owner, labels, resource);
   }
 
   private static long number(ApiObject revision) {
@@ -52,10 +60,11 @@ public record Revision(ApiObject resource, long number, JsonNode template, List<
     return (long) ApiFields.quantity(revision.annotation(annotation));
   }
 
-  private static boolean isOf(Pod pod, ApiObject revision) {
-    String hash = pod.resource().text("/metadata/labels/controller-revision-hash");
-    return pod.resource().owner().equals(revision.id())
-        || (!hash.isEmpty() && revision.name().endsWith(hash));
+  private static boolean isOf(String owner, Map<String, String> labels, ApiObject revision) {
+    String hash =
+        labels.getOrDefault(
+            revision.is("ReplicaSet") ? "pod-template-hash" : "controller-revision-hash", "");
+    return owner.equals(revision.id()) || (!hash.isEmpty() && revision.name().endsWith(hash));
   }
 
   private static JsonNode released(JsonNode template) {

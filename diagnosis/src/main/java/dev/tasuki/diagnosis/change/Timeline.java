@@ -35,7 +35,7 @@ public final class Timeline {
     // After a rollback the last writer is not who made the release.
     String by =
         Writes.edit(object, "spec.template")
-            .filter(_ -> !returned(Revision.of(cluster, workload)))
+            .filter(_ -> !returned(RevisionHistory.of(cluster, workload).all()))
             .map(Change::by)
             .orElse("");
     return Stream.concat(
@@ -61,7 +61,7 @@ public final class Timeline {
 
   /** Its last rollback or restart, which brings no new template and so is no release. */
   private static Stream<Change> repeats(Cluster cluster, Workload workload) {
-    List<Revision> all = Revision.of(cluster, workload);
+    List<Revision> all = RevisionHistory.of(cluster, workload).all();
     if (all.size() < 2) {
       return Stream.empty();
     }
@@ -92,12 +92,7 @@ public final class Timeline {
   }
 
   private static String mark(Revision revision, String annotation) {
-    String root = revision.resource().is("ReplicaSet") ? "" : "/data";
-    return revision
-        .resource()
-        .at(root + "/spec/template/metadata/annotations")
-        .path(annotation)
-        .asText();
+    return revision.podTemplate().at("/metadata/annotations").path(annotation).asText();
   }
 
   private static Stream<Change> of(ApiObject object) {

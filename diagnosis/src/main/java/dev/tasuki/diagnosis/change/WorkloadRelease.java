@@ -4,9 +4,9 @@ import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The present release of a workload, compared with the last one that is not known to fail.
@@ -23,33 +23,23 @@ public record WorkloadRelease(
 
   /** Absent if the workload has had only one release, or its last change was a rollback. */
   public static Optional<WorkloadRelease> of(Cluster cluster, Workload workload) {
-    List<Revision> all = Revision.of(cluster, workload);
-    if (all.isEmpty()) {
+    RevisionHistory history = RevisionHistory.of(cluster, workload);
+    if (history.all().isEmpty()) {
       return Optional.empty();
     }
-    Revision present = all.getLast();
-    List<Revision> same =
-        all.stream().filter(one -> one.template().equals(present.template())).toList();
-    Instant at =
-        same.stream()
-            .map(one -> one.resource().created())
-            .min(Comparator.naturalOrder())
-            .orElseThrow();
-    List<Revision> earlier =
-        all.reversed().stream()
-            .filter(
-                one -> !same.contains(one) && !one.template().path("containers").isMissingNode())
-            .toList();
-    List<Pod> pods = same.stream().flatMap(one -> one.pods().stream()).toList();
-    String rolledOut = workload.resource().text("/status/currentRevision");
+    Revision present = history.all().getLast();
+    Instant at = history.firstRolledOut(present);
+    List<Pod> pods =
+        history.sameRelease(present).stream().flatMap(one -> one.pods().stream()).toList();
     // One that is younger than the present template is what a rollback has left behind.
-    WorkingRevision<Revision> working =
-        new WorkingRevision<>(
+    Predicate<Revision> hasFailed =
+        one -> one.resource().created().isAfter(at) || failed(cluster, one);
+    return history
+        .lastWorking(
+            present,
+            workload.resource().text("/status/currentRevision"),
             Revision::serves,
-            one -> one.resource().name().equals(rolledOut),
-            one -> one.resource().created().isAfter(at) || failed(cluster, one));
-    return working
-        .among(earlier)
+            hasFailed)
         .map(
             previous ->
                 new WorkloadRelease(

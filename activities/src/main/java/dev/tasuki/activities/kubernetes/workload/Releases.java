@@ -3,14 +3,14 @@ package dev.tasuki.activities.kubernetes.workload;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activities.kubernetes.workload.Revisions.Revision;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Release;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
+import dev.tasuki.diagnosis.change.Revision;
+import dev.tasuki.diagnosis.change.RevisionHistory;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,22 +28,18 @@ final class Releases {
    */
   static Release of(WorkingRevisions working, long asked) {
     Revision present = working.pods().present();
-    List<Revision> all = working.pods().revisions();
+    RevisionHistory history = new RevisionHistory(working.pods().revisions());
     SortedMap<String, Object> template = released(present);
-    Instant at = firstRolledOut(present, all);
-    List<Revision> others =
-        all.stream()
-            .filter(one -> !released(one).equals(template))
-            .sorted(Comparator.comparingLong(Revision::number).reversed())
-            .toList();
+    Instant at = history.firstRolledOut(present);
+    List<Revision> others = history.otherReleases(present);
     // After a rollback, the revision before is the release that was taken back.
-    boolean rolledBack = !others.isEmpty() && firstRolledOut(others.getFirst(), all).isAfter(at);
+    boolean rolledBack = !others.isEmpty() && history.firstRolledOut(others.getFirst()).isAfter(at);
     Optional<Revision> previous =
         asked != 0
             ? others.stream().filter(one -> one.number() == asked).findFirst()
             : working
-                .last(others)
-                .filter(one -> !firstRolledOut(one, all).isAfter(at))
+                .last(history)
+                .filter(one -> !history.firstRolledOut(one).isAfter(at))
                 .filter(one -> !rolledBack || working.serves(one));
     if (previous.isEmpty()) {
       return new Release(present.number(), at, 0, List.of(), List.of(), List.of(), false);
@@ -55,7 +51,7 @@ final class Releases {
         previous.get().number(),
         others.stream()
             .filter(one -> asked == 0 && one.number() > previous.get().number())
-            .filter(one -> !released(one).equals(before))
+            .filter(one -> !one.template().equals(previous.get().template()))
             .map(Revision::number)
             .limit(20)
             .toList(),
@@ -74,22 +70,13 @@ final class Releases {
         !schema(before).equals(schema(template)));
   }
 
-  private static Instant firstRolledOut(Revision revision, List<Revision> all) {
-    SortedMap<String, Object> template = released(revision);
-    return all.stream()
-        .filter(one -> released(one).equals(template))
-        .map(Revision::created)
-        .min(Comparator.naturalOrder())
-        .orElse(revision.created());
-  }
-
   private static String schema(Map<String, Object> template) {
     return Tree.text(template, "metadata", "annotations", InspectWorkload.SCHEMA_ANNOTATION);
   }
 
-  /** The template without the marks of restarts. */
+  /** The template as users are shown it, without the marks of restarts. */
   private static SortedMap<String, Object> released(Revision revision) {
-    SortedMap<String, Object> template = Tree.map(revision.template());
+    SortedMap<String, Object> template = Revisions.template(revision);
     SortedMap<String, Object> metadata = Tree.map(template, "metadata");
     SortedMap<String, Object> annotations = Tree.map(metadata, "annotations");
     annotations.remove(Rollout.RESTARTED_BY);

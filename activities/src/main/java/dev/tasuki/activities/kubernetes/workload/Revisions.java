@@ -1,20 +1,22 @@
 package dev.tasuki.activities.kubernetes.workload;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.read.Listing;
-import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.Metadata;
-import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.catalogue.kubernetes.Kind;
+import dev.tasuki.diagnosis.change.Revision;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 
@@ -30,8 +32,11 @@ final class Revisions {
     this.client = client;
   }
 
-  /** One of them; the template is as it was asked for. */
-  record Revision(String name, Instant created, long number, SortedMap<String, Object> template) {}
+  /** Its template as it was asked for. */
+  static SortedMap<String, Object> template(Revision revision) {
+    return Templates.asAskedFor(
+        revision.podTemplate().isObject() ? Json.tree(revision.podTemplate()) : Map.of());
+  }
 
   /**
    * The one to go back to.
@@ -40,10 +45,11 @@ final class Revisions {
    * @throws RunbookException {@code TARGET_INVALID} if it is not kept
    */
   Revision wanted(GenericKubernetesResource workload, ObjectPlace place, long asked) {
-    SortedMap<String, Object> present = Templates.asAskedFor(Workloads.template(workload));
+    SortedMap<String, Object> present =
+        Templates.asAskedFor(Json.tree(Workloads.template(workload)));
     List<Revision> all = of(workload);
     return all.stream()
-        .filter(one -> asked == 0 ? !one.template().equals(present) : one.number() == asked)
+        .filter(one -> asked == 0 ? !template(one).equals(present) : one.number() == asked)
         .max(Comparator.comparingLong(Revision::number))
         .orElseThrow(
             () ->
@@ -80,24 +86,13 @@ final class Revisions {
             MOST)
         .stream()
         .filter(one -> Metadata.ownedBy(one, workload.getMetadata().getUid()))
-        .map(one -> deployment ? ofReplicaSet(one) : ofControllerRevision(one))
+        .map(one -> revision(kept.getKind(), one))
         .toList();
   }
 
-  private static Revision ofReplicaSet(GenericKubernetesResource replicaSet) {
-    String number = Metadata.annotation(replicaSet, DEPLOYMENT_REVISION);
-    return new Revision(
-        replicaSet.getMetadata().getName(),
-        FlatFields.moment(replicaSet.getMetadata().getCreationTimestamp()),
-        number.matches("[0-9]{1,18}") ? Long.parseLong(number) : 0,
-        Templates.asAskedFor(Workloads.template(replicaSet)));
-  }
-
-  private static Revision ofControllerRevision(GenericKubernetesResource revision) {
-    return new Revision(
-        revision.getMetadata().getName(),
-        FlatFields.moment(revision.getMetadata().getCreationTimestamp()),
-        Tree.number(revision, "revision"),
-        Templates.asAskedFor(Tree.map(revision, "data", "spec", "template")));
+  private static Revision revision(String kind, GenericKubernetesResource read) {
+    ObjectNode json = Json.mapper().valueToTree(read.getAdditionalProperties());
+    json.put("kind", kind).set("metadata", Json.mapper().valueToTree(read.getMetadata()));
+    return Revision.of(new ApiObject(json), List.of());
   }
 }

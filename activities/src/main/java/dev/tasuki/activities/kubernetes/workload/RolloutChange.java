@@ -8,6 +8,7 @@ import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
+import dev.tasuki.diagnosis.change.Revision;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
@@ -93,12 +94,13 @@ record RolloutChange(
     if (mark.startsWith(token + " ")) {
       return done(read, attempt, Long.parseLong(mark.substring(token.length() + 1)));
     }
-    Revisions.Revision wanted = revisions.wanted(read, place, input.toRevision());
+    Revision wanted = revisions.wanted(read, place, input.toRevision());
     SortedMap<String, Object> facts = uid(read);
     facts.put(Rollout.REVISION, wanted.number());
-    facts.put(Rollout.TEMPLATE, Json.digest(wanted.template()));
+    facts.put(Rollout.TEMPLATE, Json.digest(Revisions.template(wanted)));
     SortedMap<String, Object> present = Templates.asAskedFor(Workloads.template(read));
-    SortedMap<String, @Nullable Object> template = Templates.patch(present, wanted.template());
+    SortedMap<String, @Nullable Object> template =
+        Templates.patch(present, Revisions.template(wanted));
     if (template.isEmpty()) {
       Text because = Text.of("rollout.same", wanted.number());
       return new RolloutChange(
@@ -114,7 +116,8 @@ record RolloutChange(
                 Workloads.wanted(read),
                 place.shown(),
                 Workloads.manner(read)));
-    effects.addAll(Effects.first(LINES, Templates.differences(present, wanted.template())));
+    effects.addAll(
+        Effects.first(LINES, Templates.differences(present, Revisions.template(wanted))));
     return new RolloutChange(
         Map.of(
             "metadata",

@@ -5,6 +5,7 @@ import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.PodFields;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.catalogue.kubernetes.workload.Restart;
+import dev.tasuki.diagnosis.change.Revision;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -143,7 +144,7 @@ final class RolloutTrial {
     }
     Optional<Text> failure = failure(fresh, trial, START);
     if (failure.isPresent()) {
-      Revisions.Revision present = fresh.read().present();
+      Revision present = fresh.read().present();
       Text why = fresh.explained(failure.get(), pod -> !WorkloadPods.isOf(pod, present));
       throw new RunbookException(
           RunbookError.ROLLOUT_STOPPED, Text.of("trial.failed", shown, why, Restart.BEFORE_TRIAL));

@@ -4,8 +4,8 @@ import com.google.common.base.Suppliers;
 import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.PodFields;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activities.kubernetes.workload.Revisions.Revision;
-import dev.tasuki.diagnosis.change.WorkingRevision;
+import dev.tasuki.diagnosis.change.Revision;
+import dev.tasuki.diagnosis.change.RevisionHistory;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -17,25 +17,21 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** Reads from a cluster what {@link WorkingRevision} needs to know. */
+/** Reads from a cluster what {@link RevisionHistory#lastWorking} needs to know. */
 record WorkingRevisions(KubernetesClient client, WorkloadPods pods, Instant now) {
   private static final int EVENTS = 5_000;
 
-  /**
-   * The one to go back to; the newest if none is known to be better.
-   *
-   * @param earlier the newest first
-   */
-  Optional<Revision> last(List<Revision> earlier) {
+  /** The one to go back to; the newest if none is known to be better. */
+  Optional<Revision> last(RevisionHistory history) {
+    List<Revision> earlier = history.otherReleases(pods.present());
     if (earlier.size() < 2) {
       return earlier.stream().findFirst();
     }
     String rolledOut = Tree.text(pods.workload(), "status", "currentRevision");
     Supplier<List<String>> backedOff = Suppliers.memoize(this::backedOff);
-    return new WorkingRevision<Revision>(
-            this::serves, one -> one.name().equals(rolledOut), one -> failed(one, backedOff.get()))
-        .among(earlier)
-        .or(() -> earlier.stream().findFirst());
+    return history
+        .lastWorking(pods.present(), rolledOut, this::serves, one -> failed(one, backedOff.get()))
+        .or(() -> Optional.of(earlier.getFirst()));
   }
 
   boolean serves(Revision revision) {

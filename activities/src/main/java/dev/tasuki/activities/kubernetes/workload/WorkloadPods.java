@@ -4,15 +4,15 @@ import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.PodFields;
 import dev.tasuki.activities.kubernetes.view.Tree;
-import dev.tasuki.activities.kubernetes.workload.Revisions.Revision;
+import dev.tasuki.diagnosis.change.Revision;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * A workload with its revisions and its pods, read in this order. A pod without a workload is its
@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  */
 record WorkloadPods(GenericKubernetesResource workload, List<Revision> revisions, List<Pod> all) {
   private static final int MOST = 2_000;
-  private static final Revision NO_REVISION = new Revision("", Instant.EPOCH, 0, new TreeMap<>());
+  private static final Revision NO_REVISION =
+      Revision.of(new ApiObject(Json.mapper().createObjectNode()), List.of());
 
   static WorkloadPods of(KubernetesClient client, GenericKubernetesResource workload) {
     var pods = client.pods().inNamespace(workload.getMetadata().getNamespace());
@@ -48,9 +49,8 @@ record WorkloadPods(GenericKubernetesResource workload, List<Revision> revisions
   }
 
   static boolean isOf(Pod pod, Revision revision) {
-    return Stream.of("pod-template-hash", "controller-revision-hash")
-        .map(key -> Tree.text(pod.getMetadata().getLabels(), key))
-        .anyMatch(hash -> !hash.isEmpty() && revision.name().endsWith(hash));
+    return !revision.name().isEmpty()
+        && revision.owns(Metadata.ownerOf(pod.getMetadata()), pod.getMetadata().getLabels());
   }
 
   boolean single() {
