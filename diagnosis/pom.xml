@@ -21,6 +21,10 @@
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.tasuki</groupId>
       <artifactId>testing</artifactId>
       <scope>test</scope>

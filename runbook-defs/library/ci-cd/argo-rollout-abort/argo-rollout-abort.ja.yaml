@@ -27,6 +27,7 @@ abort.gate: >-
 resume.title: 更新を最初から再開
 serves.title: 安定版の全 Pod が Ready であることを確認
 seen.title: Argo Rollouts が中止を実行したことを確認
-back.message: ${params.rollout} は安定版に戻りました。Git でリリースを revert してください。
+back.message: >-
+  ${params.rollout} は安定版に戻りました。${steps.harm.summary.ja}Git でリリースを revert してください。
 serves.status: 安定版の Pod ${result.wanted} 個中 ${result.ready} 個が Ready
 seen.status: '${result.aborted ? "更新は中止されました" : "Argo Rollouts はまだ中止を記録していません"}'

@@ -2,6 +2,7 @@ test: argo-rollout-abort
 given:
   params: { namespace: shop, rollout: api, steady: 5s }
   answers:
+    kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
     rollout:
       metadata: { uid: u1 }
       spec: { replicas: 4, template: { spec: { containers: [{ image: "api:1.8" }] } } }
@@ -18,7 +19,17 @@ cases:
     responders: []
     expect: { outcome: done, ran: [], message: "1 pod of the new version (api:1.8), and 3 Ready pods" }
   - name: the update is aborted
-    expect: { outcome: done, ran: [abort], inputs: { abort: { uid: u1, subresource: status, patch: { status: { abort: true } } } } }
+    expect: { outcome: done, verified: true, ran: [abort], inputs: { abort: { uid: u1, subresource: status, patch: { status: { abort: true } } } } }
+
+  - name: an abort whose effect cannot be measured is not verified
+    answers:
+      kubernetes.recovery: { error: denied }
+    expect: { outcome: done, verified: false, message: could not be measured }
+
+  - name: an abort after which the harm remains is handed over
+    answers:
+      kubernetes.recovery: { remains: true }
+    expect: { outcome: handed-over, message: did not remove the harm }
   - name: a stable version that lacks pods holds the run, and an undo resumes the update
     answers: { serves: { items: [{ owner: Rollout/api, replicas: 4, readyReplicas: 3 }] } }
     params: { steady: 1m }

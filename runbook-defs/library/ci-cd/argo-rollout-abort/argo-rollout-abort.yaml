@@ -110,5 +110,12 @@ verify:
     status: '${result.aborted ? "the update is aborted" : "Argo Rollouts has not recorded the abort"}'
     every: 5s
     within: 5m
+  - id: harm                              # a diagnosis cannot start from a Rollout
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "", steady: "${params.steady}" }
   - id: back
-    finish: { outcome: done, message: "The stable version of ${params.rollout} serves again. Revert the release in Git." }
+    finish:
+      outcome: done
+      verified: ${steps.harm.gone}
+      message: >-
+        The stable version of ${params.rollout} serves again. ${steps.harm.summary.en} Revert the release in Git.

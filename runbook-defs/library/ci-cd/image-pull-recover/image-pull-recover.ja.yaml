@@ -24,3 +24,5 @@ other.message: ${steps.why.finding.ja}
 newRelease.message: ${steps.why.finding.ja}
 byHand.message: '${steps.why.finding.ja}ワークロードの定義元に設定できるイメージ: ${listed(vars.image, "不明")}。'
 finding.message: ${steps.why.finding.ja}実行すると ${vars.image} を設定します。誰がタグを削除したかと、リポジトリのライフサイクルポリシーがダイジェストも削除していないかを確認してください。
+pinned.message: >-
+  ${vars.name} の Pod は ${vars.image} で正常です。${steps.harm.summary.ja}イメージを Git にも反映してください。

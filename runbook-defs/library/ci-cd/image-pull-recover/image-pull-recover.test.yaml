@@ -3,6 +3,7 @@ given:
   target: { name: prod-a }
   params: { namespace: shop, workload: Pod/api-2, steady: 5s }
   answers:
+    kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
     kubernetes.workload:
       { workload: Deployment/api, failing: 1, rolls: true, release: { revision: 4 },
         fault: { pod: api-2, container: api, status: ImagePullBackOff } }
@@ -24,7 +25,19 @@ cases:
     expect: { outcome: done, ran: [], message: "It would set r.example/api:1.7@sha256:aa" }
   - name: the Deployment is pinned
     responders: [{ at: pin, by: hanako, approve: true }]
-    expect: { outcome: done, ran: [pin] }
+    expect: { outcome: done, verified: true, ran: [pin] }
+
+  - name: a pinned image whose effect cannot be measured is not verified
+    answers:
+      kubernetes.recovery: { error: denied }
+    responders: [{ at: pin, by: hanako, approve: true }]
+    expect: { outcome: done, verified: false, message: could not be measured }
+
+  - name: a pinned image after which the harm remains is handed over
+    answers:
+      kubernetes.recovery: { remains: true }
+    responders: [{ at: pin, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm }
   - name: the last serving pod is not stopped without downtime
     answers: { workload-may-roll/current: { rolls: true, available: 1, kept: 0, needed: 1, release: { revision: 4 } } }
     responders: [{ at: pin, by: hanako, approve: true }, { at: pin, by: taro, choose: abort, reason: it must serve }]

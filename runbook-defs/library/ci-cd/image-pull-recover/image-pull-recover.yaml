@@ -126,3 +126,15 @@ act:
       - id: healthy
         run: workload-healthy
         with: { namespace: "${params.namespace}", workload: "${vars.name}", steady: "${params.steady}" }
+
+verify:
+  - id: harm
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "${vars.name}", steady: "${params.steady}" }
+  - id: pinned
+    when: run.mode == "execute"
+    finish:
+      outcome: done
+      verified: ${steps.harm.gone}
+      message: >-
+        The pods of ${vars.name} are healthy with ${vars.image}. ${steps.harm.summary.en} Commit the image to Git too.

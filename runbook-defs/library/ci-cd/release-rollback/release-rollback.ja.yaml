@@ -32,8 +32,7 @@ known.message: >-
 old.message: ${vars.name} の最後のリリースは ${vars.at} で、原因とは考えにくいです。Pod を確認してください。
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
 rolledBack.message: >-
-  ${vars.name} はリリース ${vars.to} で正常です。問題のリリースを Git で revert してください。 Argo CD
-  の自動同期を停止した場合、再開はその後です。先に再開すると再びデプロイされます。
+  ${vars.name} の Pod はリリース ${vars.to} で正常です。${steps.harm.summary.ja}問題のリリースを Git で revert してください。Argo CD の自動同期を停止した場合、再開はその後です。先に再開すると再びデプロイされます。
 back.title: ワークロードを切り戻し
 unchecked.message: ${vars.name} はリリース ${vars.to} で動いていますが、バーンレートは未確認です。手作業で確認し、次の同期より前に Git で revert してください。
 why.title: 原因を診断

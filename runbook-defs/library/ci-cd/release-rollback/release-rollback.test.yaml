@@ -3,6 +3,7 @@ given:
   target: { name: prod-a, region: ap-northeast-1 }
   params: { namespace: shop, workload: Deployment/api, onlyIfStuck: true, steady: 5s }
   answers:
+    kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
     why: { workload: Deployment/api, causes: [{ kind: release, fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }] }
     app:
       { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
@@ -217,7 +218,23 @@ cases:
     answers:
       app: { namespace: blog, workload: Deployment/web, release: { revision: 41, previous: 40, at: now-20m } }
     responders: [{ at: back, by: hanako, approve: true }]
-    expect: { outcome: done, inputs: { back/deployment: { namespace: blog, name: web } } }
+    expect: { outcome: done, verified: true, inputs: { back/deployment: { namespace: blog, name: web } } }
+
+  - name: a rollback whose effect cannot be measured is not verified
+    params: { namespace: "", workload: Application/web }
+    answers:
+      kubernetes.recovery: { error: denied }
+      app: { namespace: blog, workload: Deployment/web, release: { revision: 41, previous: 40, at: now-20m } }
+    responders: [{ at: back, by: hanako, approve: true }]
+    expect: { outcome: done, verified: false, message: could not be measured }
+
+  - name: a rollback after which the harm remains is handed over
+    params: { namespace: "", workload: Application/web }
+    answers:
+      kubernetes.recovery: { remains: true }
+      app: { namespace: blog, workload: Deployment/web, release: { revision: 41, previous: 40, at: now-20m } }
+    responders: [{ at: back, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm }
 
   - name: a release is not blamed for being recent
     mode: diagnose

@@ -139,6 +139,13 @@ verify:
     when: "!steps.burn.checked.orValue(true)"
     finish: { outcome: handed-over,
               message: "${vars.name} runs release ${vars.to}, but its burn rate was NOT checked. Check it, and revert in Git before any sync." }
+  - id: harm
+    run: harm-is-gone
+    with: { namespace: "${vars.space}", workload: "${vars.name}", steady: "${params.steady}" }
   - id: rolledBack
-    finish: { outcome: done, message: '${vars.name} is healthy on release ${vars.to}. Revert the bad release in Git. If Argo CD''s auto-sync
-              was paused, switch it on only after that: before, it would deploy the bad release again.' }
+    finish:
+      outcome: done
+      verified: ${steps.harm.gone}
+      message: >-
+        The pods of ${vars.name} are healthy on release ${vars.to}. ${steps.harm.summary.en} Revert the bad release in Git.
+        If Argo CD's auto-sync was paused, switch it on only after that: before, it would deploy the bad release again.

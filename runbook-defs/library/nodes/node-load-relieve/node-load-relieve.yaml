@@ -90,4 +90,5 @@ verify:
   - id: done
     finish:
       outcome: done
+      verified: true                      # the load of the node is the harm, and has been measured
       message: ${vars.app} runs on other nodes. ${steps.after.finding.en} Raise its request or fix its leak, or it will overload another node.

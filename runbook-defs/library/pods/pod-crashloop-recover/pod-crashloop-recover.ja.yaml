@@ -27,7 +27,8 @@ restart.gate: >-
   ${vars.name} は終了コード ${vars.fault.exitCode} で失敗しており、直近のリリースでは説明できません。${params.setting == "" ? "異常な Pod だけ" : "すべての Pod "}を再起動しますか？${size(vars.denied) == 0 ? "" : "読み取りを拒否された次の対象に原因がある可能性があります: " + vars.denied.join(", ") + "。tasuki permissions でロールを生成し直してください。"}
 blind.message: 原因は見つかりませんでしたが、${vars.denied.join(", ")} の読み取りを拒否されています。tasuki permissions で生成したロールを適用し、再実行してください。
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
-mended.message: ${vars.name} は正常です。切り戻しや値の復元は、デプロイ元にも反映してください。
+mended.message: >-
+  ${vars.name} の Pod は正常です。${steps.harm.summary.ja}切り戻しや値の復元は、デプロイ元にも反映してください。
 back.title: ワークロードを切り戻し
 restart.title: ワークロードを再起動
 why.title: 原因を診断

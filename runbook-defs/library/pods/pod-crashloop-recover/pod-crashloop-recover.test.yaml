@@ -3,6 +3,7 @@ given:
   target: { name: prod-a, region: ap-northeast-1 }
   params: { namespace: shop, workload: Pod/api-1, steady: 5s }
   answers:
+    kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
     why: { workload: Deployment/api, finding: { en: "A fix would roll back to revision 40." }, causes: [{ kind: release, fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }] }
     app:
       { workload: Deployment/api, desired: 3, failing: 1, release: { revision: 41, previous: 40, at: now-20m },
@@ -225,7 +226,27 @@ cases:
     responders:
       - { at: config/put, by: hanako, approve: true }
       - { at: restart, by: hanako, approve: true }
-    expect: { outcome: done, ran: [config/put, restart/deployment] }
+    expect: { outcome: done, verified: true, ran: [config/put, restart/deployment] }
+
+  - name: a restart whose effect cannot be measured is not verified
+    params: { setting: api/REGION, value: tokyo }
+    answers:
+      kubernetes.recovery: { error: denied }
+      app: { workload: Deployment/api, failing: 1, release: { revision: 41 }, fault: { pod: api-1, status: CreateContainerConfigError } }
+    responders:
+      - { at: config/put, by: hanako, approve: true }
+      - { at: restart, by: hanako, approve: true }
+    expect: { outcome: done, verified: false, message: could not be measured }
+
+  - name: a restart after which the harm remains is handed over
+    params: { setting: api/REGION, value: tokyo }
+    answers:
+      kubernetes.recovery: { remains: true }
+      app: { workload: Deployment/api, failing: 1, release: { revision: 41 }, fault: { pod: api-1, status: CreateContainerConfigError } }
+    responders:
+      - { at: config/put, by: hanako, approve: true }
+      - { at: restart, by: hanako, approve: true }
+    expect: { outcome: handed-over, message: did not remove the harm }
 
   - name: a ConfigMap that the pod does not use is refused
     params: { setting: web/POOL, value: "20" }

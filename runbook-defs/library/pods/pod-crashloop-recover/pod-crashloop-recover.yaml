@@ -136,5 +136,12 @@ act:
         title: Wait until it is healthy; ask before deleting a pod that blocks a StatefulSet
         run: workload-settle
         with: { namespace: "${params.namespace}", workload: "${vars.name}", steady: "${params.steady}" }
+  - id: harm
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "${vars.name}", steady: "${params.steady}" }
   - id: mended
-    finish: { outcome: done, message: "${vars.name} is healthy. Apply the rollback or the restored value at its source too." }
+    finish:
+      outcome: done
+      verified: ${steps.harm.gone}
+      message: >-
+        The pods of ${vars.name} are healthy. ${steps.harm.summary.en} Apply the rollback or the restored value at its source too.

@@ -28,9 +28,7 @@ raise.gate: ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されてい
 pause.title: Argo CD の自動同期を停止
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
 raised.message: >-
-  ${vars.app.workload} は ${vars.newMi}Mi
-  で正常です。次のデプロイで戻らないよう、マニフェストに反映してください。 Argo CD
-  の自動同期を停止した場合は、その後に再開してください。
+  ${vars.app.workload} の Pod は ${vars.newMi}Mi で正常です。${steps.harm.summary.ja}次のデプロイで戻らないよう、上限をマニフェストに反映してください。Argo CD の自動同期を停止した場合は、その後に再開してください。
 raise.title: メモリの上限を引き上げ
 why.title: 原因を診断
 well.message: ${steps.why.finding.ja}

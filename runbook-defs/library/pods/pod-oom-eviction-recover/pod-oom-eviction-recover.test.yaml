@@ -3,6 +3,7 @@ given:
   target: { name: prod-a, region: ap-northeast-1 }
   params: { namespace: shop, workload: Deployment/api, steady: 5s }
   answers:
+    kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
     why: { workload: Deployment/api, finding: { en: "It is killed at its memory limit 256Mi." }, causes: [{ kind: memory-limit, workload: Deployment/api, container: api, fix: { action: raise-memory, namespace: shop, object: Deployment/api } }] }
     find:
       { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
@@ -182,7 +183,33 @@ cases:
       prune: { count: 2 }
     responders:
       - { at: evicted/prune, by: hanako, approve: true }
-    expect: { outcome: done, ran: [evicted/prune], inputs: { evicted/prune: { selector: app=api } } }
+    expect: { outcome: done, verified: true, ran: [evicted/prune], inputs: { evicted/prune: { selector: app=api } } }
+
+  - name: a deletion of evicted pods whose effect cannot be measured is not verified
+    answers:
+      kubernetes.recovery: { error: denied }
+      why: { workload: Deployment/api, finding: { en: "The node reports no pressure now." }, causes: [{ kind: evicted, workload: Deployment/api, fix: { action: manual } }] }
+      find:
+        { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
+          status: Evicted } }
+      workload-fails/latest: { evicted: 2 }
+      prune: { count: 2 }
+    responders:
+      - { at: evicted/prune, by: hanako, approve: true }
+    expect: { outcome: done, verified: false, message: could not be measured }
+
+  - name: a deletion of evicted pods after which the harm remains is handed over
+    answers:
+      kubernetes.recovery: { remains: true }
+      why: { workload: Deployment/api, finding: { en: "The node reports no pressure now." }, causes: [{ kind: evicted, workload: Deployment/api, fix: { action: manual } }] }
+      find:
+        { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1,
+          status: Evicted } }
+      workload-fails/latest: { evicted: 2 }
+      prune: { count: 2 }
+    responders:
+      - { at: evicted/prune, by: hanako, approve: true }
+    expect: { outcome: handed-over, message: did not remove the harm }
 
   - name: a node under pressure is handed over
     answers:
@@ -220,8 +247,31 @@ cases:
     responders: [{ at: resize/pods, by: hanako, approve: true }]
     expect:
       outcome: done
+      verified: true
       ran: [resize/statefulSet]
       inputs: { resize/statefulSet: { memoryLimit: 384Mi, memoryRequest: "", inPlace: true } }
+
+  - name: a resize in place whose effect cannot be measured is not verified
+    params: { inPlace: true }
+    answers:
+      kubernetes.recovery: { error: denied }
+      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, workload: StatefulSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: StatefulSet/api } }] }
+      find:
+        { workload: StatefulSet/api, desired: 3, namespace: shop, lastRestart: now-2m, managedBy: { tool: controller },
+          fault: { pod: api-1, container: api, ended: OOMKilled, memoryLimitBytes: 268435456 } }
+    responders: [{ at: resize/pods, by: hanako, approve: true }]
+    expect: { outcome: done, verified: false, message: could not be measured }
+
+  - name: a resize in place after which the harm remains is handed over
+    params: { inPlace: true }
+    answers:
+      kubernetes.recovery: { remains: true }
+      why: { workload: StatefulSet/api, causes: [{ kind: memory-limit, workload: StatefulSet/api, container: api, fix: { action: raise-memory, namespace: shop, object: StatefulSet/api } }] }
+      find:
+        { workload: StatefulSet/api, desired: 3, namespace: shop, lastRestart: now-2m, managedBy: { tool: controller },
+          fault: { pod: api-1, container: api, ended: OOMKilled, memoryLimitBytes: 268435456 } }
+    responders: [{ at: resize/pods, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm }
 
   - name: an undo gives the resized pods of a Deployment their limit and request back
     params: { inPlace: true }
@@ -278,3 +328,8 @@ cases:
       find: { namespace: shop, workload: Deployment/api, selector: app=api, fault: { pod: api-1, node: n1, status: Evicted } }
       node: { items: [{ conditions: { DiskPressure: "True", Ready: "True" } }] }
     expect: { outcome: handed-over, message: n1 still has DiskPressure, ran: [] }
+
+  - name: a higher limit after which the harm remains is handed over
+    answers: { kubernetes.recovery: { remains: true } }
+    responders: [{ at: raise, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm, ran: [memory/deployment] }

@@ -143,6 +143,13 @@ act:
         title: Wait until it is healthy; ask before deleting a pod that blocks a StatefulSet
         run: workload-settle
         with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", steady: "${params.steady}" }
+  - id: harm
+    run: harm-is-gone
+    with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", steady: "${params.steady}" }
   - id: raised
-    finish: { outcome: done, message: '${vars.app.workload} is healthy with ${vars.newMi}Mi. Put that into its manifest, or the next deployment reverts
-              it. If Argo CD''s auto-sync was paused, switch it on after that.' }
+    finish:
+      outcome: done
+      verified: ${steps.harm.gone}
+      message: >-
+        The pods of ${vars.app.workload} are healthy with ${vars.newMi}Mi. ${steps.harm.summary.en} Put the limit into its manifest,
+        or the next deployment reverts it. If Argo CD's auto-sync was paused, switch it on after that.

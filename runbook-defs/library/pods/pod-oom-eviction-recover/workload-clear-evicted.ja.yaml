@@ -12,5 +12,6 @@ pressed.message: >-
   ${params.why} リクエストを超えて使っている Pod
   を確認し、ディスクの整理、ノードの追加、node-retire による交換を検討してください。
 prune.gate: ${params.node} の逼迫は解消しました。Failed になって 10 分を過ぎた ${params.workload} の Pod を、Evicted 以外も含めてすべて削除しますか？
-cleared.message: 終了済みの Pod を ${steps.prune.count} 個削除しました。${params.workload} は正常です。
+cleared.message: >-
+  終了済みの Pod を ${steps.prune.count} 個削除しました。${params.workload} の Pod は正常です。${steps.harm.summary.ja}
 prune.title: Failed の Pod を削除

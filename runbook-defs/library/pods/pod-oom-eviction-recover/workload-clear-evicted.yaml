@@ -29,5 +29,13 @@ steps:
     action: kubernetes.prune-pods         # by default those in phase Failed that ended 10 minutes ago or earlier
     with: { namespace: "${params.namespace}", selector: "${params.selector}" }
   - { id: healthy, run: workload-healthy, with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: "${params.steady}" } }
+  - id: harm
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: "${params.steady}" }
   - id: cleared
-    finish: { outcome: done, message: "${counted(steps.prune.count, 'ended pod is', 'ended pods are')} deleted, and ${params.workload} is healthy." }
+    finish:
+      outcome: done
+      verified: ${steps.harm.gone}
+      message: >-
+        ${counted(steps.prune.count, 'ended pod is', 'ended pods are')} deleted, and the pods of ${params.workload} are healthy.
+        ${steps.harm.summary.en}

@@ -18,4 +18,5 @@ statefulSet.title: StatefulSet の Pod をリサイズ
 statefulSetUndo.title: StatefulSet の Pod を元の上限に復元
 daemonSet.title: DaemonSet の Pod をリサイズ
 daemonSetUndo.title: DaemonSet の Pod を元の上限に復元
-resized.message: ${params.workload} の Pod は ${params.newMi}Mi で正常です。新しい Pod は元の上限に戻るため、すぐにマニフェストに反映してください。
+resized.message: >-
+  ${params.workload} の Pod は ${params.newMi}Mi で正常です。${steps.harm.summary.ja}新しい Pod は元の上限に戻るため、すぐにマニフェストに反映してください。

@@ -61,7 +61,13 @@ steps:
             with: { kind: DaemonSet, namespace: "${params.namespace}", name: "${vars.name}", container: "${params.container}",
                     memoryLimit: "${vars.smaller[0]}", memoryRequest: "${vars.smaller[1]}", inPlace: true }
   - { id: healthy, run: workload-healthy, with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: "${params.steady}" } }
+  - id: harm
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: "${params.steady}" }
   - id: resized
     finish:
       outcome: done
-      message: The pods of ${params.workload} are healthy with ${params.newMi}Mi. Put that into its manifest now, since every new pod has the old limit.
+      verified: ${steps.harm.gone}
+      message: >-
+        The pods of ${params.workload} are healthy with ${params.newMi}Mi. ${steps.harm.summary.en}
+        Put the limit into its manifest now, since every new pod has the old one.

@@ -28,3 +28,5 @@ byHand.message: ${steps.why.finding.ja}ノードを追加するには nodegroup 
 finding.message: >-
   ${steps.why.finding.ja}実行すると ${vars.cause == "quota" ? vars.limits : vars.cause == "nodes" ? params.nodegroup : vars.scalers[0].name}
   を ${params.percent} % 増やします。
+room.message: >-
+  ${params.namespace} にノードを待っている Pod はありません。${steps.harm.summary.ja}変更を Git にも反映してください。

@@ -3,6 +3,7 @@ given:
   target: { name: prod-a, eks: shop }
   params: { namespace: shop }
   answers:
+    kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
     why: { causes: [{ kind: quota, object: ResourceQuota/compute, fix: { action: raise-quota, namespace: shop, object: ResourceQuota/compute } }] }
     pods: {}
     events:
@@ -36,7 +37,33 @@ cases:
       grow: { update: { id: u1 } }
       update: { update: { status: Successful } }
     responders: [{ at: nodes/grow, by: hanako, approve: true }]
-    expect: { outcome: done, ran: [nodes/grow], inputs: { nodes/grow: { params: { scalingConfig: { desiredSize: 8 } } } } }
+    expect: { outcome: done, verified: true, ran: [nodes/grow], inputs: { nodes/grow: { params: { scalingConfig: { desiredSize: 8 } } } } }
+
+  - name: a larger node group whose effect cannot be measured is not verified
+    params: { namespace: shop, nodegroup: web }
+    answers:
+      kubernetes.recovery: { error: denied }
+      why: { causes: [{ kind: no-room, fix: { action: manual } }] }
+      pods: { items: [{ name: api-1, phase: Pending }] }
+      events: { events: [{ about: Pod shop/api-1, reason: FailedScheduling, message: "0/6 nodes are available: 6 Insufficient cpu." }] }
+      group: { nodegroup: { scalingConfig: { minSize: 1, desiredSize: 6, maxSize: 8 } } }
+      grow: { update: { id: u1 } }
+      update: { update: { status: Successful } }
+    responders: [{ at: nodes/grow, by: hanako, approve: true }]
+    expect: { outcome: done, verified: false, message: could not be measured }
+
+  - name: a larger node group after which the harm remains is handed over
+    params: { namespace: shop, nodegroup: web }
+    answers:
+      kubernetes.recovery: { remains: true }
+      why: { causes: [{ kind: no-room, fix: { action: manual } }] }
+      pods: { items: [{ name: api-1, phase: Pending }] }
+      events: { events: [{ about: Pod shop/api-1, reason: FailedScheduling, message: "0/6 nodes are available: 6 Insufficient cpu." }] }
+      group: { nodegroup: { scalingConfig: { minSize: 1, desiredSize: 6, maxSize: 8 } } }
+      grow: { update: { id: u1 } }
+      update: { update: { status: Successful } }
+    responders: [{ at: nodes/grow, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm }
   - name: a taint is handed over
     params: { namespace: shop, nodegroup: web }
     answers:

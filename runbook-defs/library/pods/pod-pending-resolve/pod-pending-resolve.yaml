@@ -128,3 +128,13 @@ verify:
     status: 'pods that wait for a node: ${result.waiting}${vars.cause == "nodes" || result.made ? "" : "; no new pod has been created yet"}'
     every: 10s
     within: 25m                           # a ReplicaSet that was refused pauses for up to 17 minutes
+  - id: harm
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "${params.workload}" }
+  - id: room
+    when: run.mode == "execute"
+    finish:
+      outcome: done
+      verified: ${steps.harm.gone}
+      message: >-
+        No pod in ${params.namespace} waits for a node. ${steps.harm.summary.en} Commit the change to Git too.

@@ -11,7 +11,7 @@ parameters.workload: 変更後に新しい Pod が必要なワークロード。
 parameters.refused: Pod の作成が拒否されていたため、入れ替えは不要
 parameters.trial: 新しい Pod が Ready を保つべき時間
 parameters.downtime: 新しい Pod の起動前に稼働中の Pod が停止することを許容する
-form.text: ${params.object} の ${params.field} は、以前の値の記録がありません。候補の値をデプロイ元と照合してください。
+form.text: ${params.object} の ${params.field} に設定する値は候補であり、記録された以前の値ではありません。確認し、必要なら修正してください。
 form.fields.value: 設定する値（JSON）
 put.gate: >-
   ${params.object} の ${params.field} を ${listed(params.from, "未設定")} から ${listed(vars.to, "未設定")} に変更しますか？${vars.restart ?

@@ -20,7 +20,7 @@ steps:
     when: '!params.known && params.to != ""'
     ask:
       who: ["@owner"]
-      text: The earlier value of ${params.field} of ${params.object} is not recorded. Check the suggestion against its source.
+      text: The value for ${params.field} of ${params.object} is a suggestion, not a recorded earlier value. Check it, and correct it if necessary.
       fields:
         value: { type: text, min: 1, max: 8192, default: "${params.to}", description: "The value to set, as JSON" }
       within: 1h

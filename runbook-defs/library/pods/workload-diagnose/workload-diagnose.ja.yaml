@@ -1,11 +1,11 @@
 texts: ja
 title: ワークロード・サービス障害の原因特定と修正
 summary: >-
-  Pod、Service、設定、ログからエラーをたどり、原因を最大 3 つ特定します。すべての Pod が Ready でも調べられます。
-  原因ごとに承認を得て、リリースの切り戻し、メモリ上限やクォータの引き上げ、Pod の再起動、ノードの cordon 解除、taint の削除、
-  Service のセレクターやレプリカ数などの復元を行います。以前の値の記録がなければ、フォームで候補を示します。
-  その後、原因が解消したままであることを再診断で確認します。その他の原因と、GitOps やオペレーターが管理するオブジェクトは、手順を示して引き継ぎます。
-  原因が見つからなくても、正常とは限りません。
+  Pod、Service、設定、ログ、メトリクスからエラーや遅延をたどり、原因を最大 3 つ特定します。すべての Pod が Ready でも調べられます。
+  原因ごとに承認を得て、リリースの切り戻し、メモリ上限・CPU 上限・クォータの引き上げ、レプリカの追加、Pod の再起動、ノードの cordon 解除、
+  taint の削除、Service のセレクターなどの復元を行います。値が候補にすぎない場合は、フォームで確認します。
+  その後、原因が解消したままであることを確認し、障害の解消を測定します。容量が尽きそうなボリュームや不調なノードは専用のランブックに、
+  その他の原因と、GitOps やオペレーターが管理するオブジェクトは、手順を示して引き継ぎます。原因が見つからなくても、正常とは限りません。
 symptoms.1: サービスのエラー率が高い
 symptoms.2: Pod は Ready なのにリクエストが失敗する
 symptoms.3: Service にエンドポイントがない
@@ -27,8 +27,10 @@ finding.message: >-
 before.evidence: 変更前の診断結果
 again.title: 原因の解消とワークロードの稼働を確認
 again.status: ${result.finding.ja}
-more.message: 原因は修正しましたが、問題が残っています。${steps.again.finding.ja}
-fixed.message: '${vars.fixes.map(c, c.fix.object).join(", ")} を修正しました。デプロイ元にも同じ変更を反映し、アラートの解消を確認してください。'
+more.message: >-
+  原因は修正しましたが、問題が残っています。${steps.last.finding.orValue(steps.again.finding).ja}${steps.harm.summary.ja}
+fixed.message: >-
+  ${steps.harm.gone ? "修正済み:" : "変更対象:"} ${vars.fixes.map(c, c.fix.object).join(", ")}。${steps.harm.summary.ja}デプロイ元にも同じ変更を反映してください。
 around.title: 周辺の状況を確認
 elsewhere.title: 最初の原因を、適したランブックとともに引き継ぐ
 release.message: ${vars.found.ja}
@@ -37,10 +39,14 @@ node.message: ${vars.found.ja}
 webhook.message: ${vars.found.ja}
 policy.message: ${vars.found.ja}
 job.message: ${vars.found.ja}
+slowNode.message: ${vars.found.ja}
+neighbour.message: ${vars.found.ja}
+volume.message: ${vars.found.ja}
+last.title: ほかに残っている問題を確認
 byHand.message: ${vars.found.ja}
 before.title: 診断結果を証跡として保全
 nodes.title: ノードへの Pod の配置を許可
-fields.title: フィールドを復元
+fields.title: フィールドを設定
 workloads.title: ワークロードを修正
 words:
   "AWS was not checked: the cluster has no account.": クラスターにアカウントの設定がないため、AWS は確認していません。

@@ -3,6 +3,7 @@ given:
   target: { name: prod-a }
   params: { namespace: shop, workload: Service/frontend, steady: 5s }
   answers:
+    kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
     why:
       finding: { en: Service/api selects no pod. }
       causes:
@@ -17,6 +18,7 @@ given:
     app: { workload: Deployment/api, release: { revision: 41, previous: 40 } }
     workload-may-roll/current: { rolls: true, available: 3, kept: 3, needed: 2, release: { revision: 41 } }
     memory-fits/nodes: { items: [{ name: n1, ready: true, allocatableMemoryBytes: 8589934592 }] }
+    cpu-fits/nodes: { items: [{ name: n1, ready: true, allocatableCpu: 2.0 }] }
     seen: { observed: true }
     ready: { done: true, available: 3 }
 
@@ -62,7 +64,8 @@ cases:
     responders: [{ at: fields.0/field/put, by: hanako, approve: true }, { at: fields.0/field/put, by: taro, approve: true }]
     expect:
       outcome: done
-      message: "Fixed: Service/api."
+      verified: true
+      message: "Fixed: Service/api. The error rate has gone from 40 % to 0 %."
       ran: [fields.0/field/service]
       inputs: { fields.0/field/service: { name: api, field: /spec/selector, from: '{"app":"api-server"}', to: '{"app":"api"}' } }
 
@@ -81,12 +84,13 @@ cases:
       inputs: { fields.0/field/service/undo: { from: '{"app":"api"}', to: '{"app":"api-server"}' } }
 
   - name: errors that remain are not reported as fixed
-    answers: { again: { finding: { en: It logs errors. }, causes: [{ kind: errors, object: Deployment/frontend, related: true }] } }
+    answers: { last: { finding: { en: It logs errors. }, causes: [{ kind: errors, related: true }] },
+               again: { causes: [{ kind: errors, object: Deployment/frontend, related: true }] } }
     responders: [{ at: fields.0/field/put, by: hanako, approve: true }, { at: fields.0/field/put, by: taro, approve: true }]
     expect: { outcome: handed-over, message: something remains. It logs errors. }
 
   - name: requests that still fail for no known cause are not reported as fixed
-    answers: { again: { finding: { en: POST /cart has answered 500. }, harmed: true } }
+    answers: { again: { harmed: true }, last: { finding: { en: POST /cart has answered 500. }, harmed: true } }
     responders: [{ at: fields.0/field/put, by: hanako, approve: true }, { at: fields.0/field/put, by: taro, approve: true }]
     expect: { outcome: handed-over, message: something remains. POST /cart has answered 500. }
 
@@ -361,3 +365,98 @@ cases:
   - name: an alert about a PodDisruptionBudget is followed to its pods
     alert: { name: KubePdbNotEnoughHealthyPods, labels: { cluster: prod-a, job: kube-state-metrics, namespace: shop, poddisruptionbudget: api } }
     expect: { starts: { start: propose, params: { namespace: shop, workload: PodDisruptionBudget/api } } }
+
+  - name: a fix after which the harm remains is handed over
+    params: { steady: 5m }
+    answers: { measure: { remains: true, summary: { en: The latency is still 2.1s. } } }
+    responders: [{ at: fields.0/field/put, by: hanako, approve: true }, { at: fields.0/field/put, by: taro, approve: true }]
+    expect: { outcome: handed-over, message: "did not remove the harm, and stays in place. The latency is still 2.1s.", undone: [] }
+
+  - name: a harm that fades is waited for
+    params: { steady: 5m }
+    answers:
+      again: { desired: 1, available: 1, harmed: true }
+      measure: [{ remains: true }, { remains: true }, { remains: true }, { gone: true }]
+      last: {}
+    responders: [{ at: fields.0/field/put, by: hanako, approve: true }, { at: fields.0/field/put, by: taro, approve: true }]
+    expect: { outcome: done, verified: true }
+
+  - name: a harm that cannot be measured leaves the change not verified
+    answers: { measure: { summary: { en: Prometheus does not answer. } } }
+    responders: [{ at: fields.0/field/put, by: hanako, approve: true }, { at: fields.0/field/put, by: taro, approve: true }]
+    expect: { outcome: done, verified: false, within: 2m,
+              message: "Changed, not verified. The change was made in Service/api. Prometheus does not answer." }
+
+  - name: a harm that is gone only at the last look is not verified
+    answers: { measure: [{}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, {}, { gone: true }] }
+    responders: [{ at: fields.0/field/put, by: hanako, approve: true }, { at: fields.0/field/put, by: taro, approve: true }]
+    expect: { outcome: done, verified: false }
+
+  - name: a run whose reason is the name of an alert asks for that alert
+    reason: HighRequestLatency
+    responders: [{ at: fields.0/field/put, by: hanako, approve: true }, { at: fields.0/field/put, by: taro, approve: true }]
+    expect: { outcome: done, inputs: { harm/measure: { alert: HighRequestLatency } } }
+
+  - name: a dry run measures nothing
+    mode: dry-run
+    answers: { measure: { remains: true } }
+    expect: { outcome: done, ran: [], within: 5s, states: { harm/measure: skipped } }
+
+  - name: a CPU limit that throttles is raised
+    answers:
+      why: { causes: [{ kind: cpu-throttled, related: true, fix: { action: raise-cpu, namespace: shop, object: Deployment/api, container: api, before: 200m, after: 400m } }] }
+    responders: [{ at: workloads.0/pods/cpu, by: hanako, approve: true }]
+    expect: { outcome: done, verified: true, inputs: { workloads.0/pods/cpu/deployment: { container: api, cpuLimit: 400m } } }
+
+  - name: a CPU limit that fits no node is not set
+    answers:
+      why: { causes: [{ kind: cpu-throttled, related: true, fix: { action: raise-cpu, namespace: shop, object: Deployment/api, container: api, before: 200m, after: 400m } }] }
+      cpu-fits/nodes: { items: [{ name: n1, ready: true, allocatableCpu: 0.25 }] }
+    responders: [{ at: workloads.0/pods/cpu, by: hanako, approve: true }, { at: workloads.0/pods/cpu, by: taro, choose: abort, reason: no room }]
+    expect: { outcome: aborted, ran: [] }
+
+  - name: a CPU limit of a Deployment that still throttles holds the run, and is undone
+    params: { steady: 1m }
+    answers:
+      why: { causes: [{ kind: cpu-throttled, related: true, fix: { action: raise-cpu, namespace: shop, object: Deployment/api, container: api, before: 200m, after: 400m } }] }
+      again: { desired: 1, available: 1, causes: [{ kind: cpu-throttled, related: true }] }
+    responders: [{ at: workloads.0/pods/cpu, by: hanako, approve: true }, { at: again, by: taro, choose: undo, reason: it did not help }]
+    expect: { outcome: failed, undone: [workloads.0/pods/cpu/deployment], inputs: { workloads.0/pods/cpu/deployment/undo/deploymentUndo: { toRevision: 41 } } }
+
+  - name: a CPU limit of a StatefulSet that still throttles holds the run, and is undone
+    params: { steady: 1m }
+    answers:
+      why: { causes: [{ kind: cpu-throttled, related: true, fix: { action: raise-cpu, namespace: shop, object: StatefulSet/api, container: api, before: 200m, after: 400m } }] }
+      again: { desired: 1, available: 1, causes: [{ kind: cpu-throttled, related: true }] }
+    responders: [{ at: workloads.0/pods/cpu, by: hanako, approve: true }, { at: again, by: taro, choose: undo, reason: it did not help }]
+    expect: { outcome: failed, undone: [workloads.0/pods/cpu/statefulSet], inputs: { workloads.0/pods/cpu/statefulSet/undo/statefulSetUndo: { toRevision: 41 } } }
+
+  - name: a CPU limit of a DaemonSet that still throttles holds the run, and is undone
+    params: { steady: 1m }
+    answers:
+      why: { causes: [{ kind: cpu-throttled, related: true, fix: { action: raise-cpu, namespace: shop, object: DaemonSet/api, container: api, before: 200m, after: 400m } }] }
+      again: { desired: 1, available: 1, causes: [{ kind: cpu-throttled, related: true }] }
+    responders: [{ at: workloads.0/pods/cpu, by: hanako, approve: true }, { at: again, by: taro, choose: undo, reason: it did not help }]
+    expect: { outcome: failed, undone: [workloads.0/pods/cpu/daemonSet], inputs: { workloads.0/pods/cpu/daemonSet/undo/daemonSetUndo: { toRevision: 41 } } }
+
+  - name: more traffic gets the replicas that the form confirms
+    answers:
+      why:
+        causes: [{ kind: traffic, related: true, fix: { action: set-field, namespace: shop, object: Deployment/api, field: /spec/replicas, before: "2", after: "5" } }]
+    responders:
+      - { at: fields.0/field/form, by: jiro, answer: {} }
+      - { at: fields.0/field/put, by: hanako, approve: true }
+    expect: { outcome: done, verified: true, ran: [fields.0/field/deployment], inputs: { fields.0/field/deployment: { from: "2", to: "5" } } }
+
+  - name: a volume that is about to fill goes to its runbook
+    answers:
+      why: { causes: [{ kind: volume-filling, related: true, fix: { action: grow-volume, namespace: shop, object: PersistentVolumeClaim/data } }] }
+    expect: { outcome: handed-over, ran: [], states: { volume: done } }
+
+  - name: a noisy neighbour goes to the runbook that relieves its node
+    answers: { why: { causes: [{ kind: noisy-neighbour, object: Pod/miner-1, reason: n1, related: true, fix: { action: manual } }] } }
+    expect: { outcome: handed-over, ran: [], states: { neighbour: done } }
+
+  - name: a slow node goes to the runbook that retires it
+    answers: { why: { causes: [{ kind: node-slow, object: Node/n1, related: true, fix: { action: manual } }] } }
+    expect: { outcome: handed-over, ran: [], states: { slowNode: done } }

@@ -3,11 +3,12 @@ title: Find out why a workload or service fails, and fix the cause
 category: pods
 owner: "@platform-sre"
 summary: >-
-  Follows the errors through pods, Services, configuration and logs, also when every pod is Ready, and names up to three
-  causes. After approval of each, it rolls a release back, raises a memory limit or quota, restarts pods, uncordons nodes,
-  removes a taint, or puts back a field such as a Service's selector or a replica count. If the earlier value is not recorded,
-  a form suggests one. Then it diagnoses again until the cause stays gone. Other causes, and objects that GitOps or an
-  operator manages, are handed over with instructions. Finding no cause is not an all-clear.
+  Follows errors and slowness through pods, Services, configuration, logs and metrics, also when every pod is Ready, and names
+  up to three causes. After approval of each, it rolls a release back, raises a memory limit, CPU limit or quota, adds replicas,
+  restarts pods, uncordons nodes, removes a taint, or puts back a field such as a Service's selector. A form confirms a value
+  that is only a suggestion. Then it checks that the cause stays gone, and measures that the harm is gone. A filling volume or
+  a bad node is handed over to its runbook; other causes, and objects that GitOps or an operator manages, with instructions.
+  Finding no cause is not an all-clear.
 symptoms:
   - service has a high error rate
   - pods are Ready but requests fail
@@ -16,11 +17,12 @@ symptoms:
   - Deployment creates no pods
 # Changes: for each of up to three causes, one of these: it uncordons nodes or removes a taint (nodes-admit-pods.yaml); it sets
 #          one field or raises a quota, and restarts the pods that need it (field-restore.yaml); it rolls a release back,
-#          raises a memory limit or restarts pods (workload-fix.yaml).
-# Asks:    for one approval of each fix. If a field's earlier value is not recorded, a form asks for the value first.
+#          raises a memory or CPU limit, or restarts pods (workload-fix.yaml).
+# Asks:    for one approval of each fix. If a field's value is only a suggestion, such as more replicas, a form asks for it first.
 # Refuses: a cause that it has no fix for; an object that GitOps or an operator manages (except for a restart); without
 #          "protected", a Role, a Namespace and kube-system. It hands these over, and never removes a finalizer. A fix is held if
-#          somebody has deployed meanwhile, if too few pods would remain, or if the new memory limit fits no node.
+#          somebody has deployed meanwhile, if too few pods would remain, or if the new limit fits no node.
+# Ends:    held if the cause stays, handed over if the harm remains, and "changed, not verified" if the harm cannot be measured.
 target: cluster
 max-duration: 90m
 premise:                                  # checked again after approval; if false, the run ends
@@ -81,7 +83,9 @@ decide:
         "Role", "Service", "StatefulSet"]
   - set:
       found: translated(fill("{0} {1}", steps.why.finding.en, steps.aws.finding.optMap(f, f.en).orValue(vars.unchecked.en)))
-      kindsByFix: '{"roll-back": vars.podKinds, "raise-memory": vars.podKinds, "restart": vars.podKinds, "set-field": vars.fieldKinds}'
+      kindsByFix: >-
+        {"roll-back": vars.podKinds, "raise-memory": vars.podKinds, "raise-cpu": vars.podKinds, "restart": vars.podKinds,
+        "set-field": vars.fieldKinds}
   - set:                                  # the causes that this runbook has a fix for
       possible: >-
         vars.related.filter(c, c.fix.action in ["uncordon", "remove-taint", "raise-quota"]
@@ -124,6 +128,17 @@ decide:
       - id: node
         when: vars.kind == "node-down" && vars.object.startsWith("Node/")
         finish: { outcome: handed-over, message: "${vars.found.en}", next: node-replace, with: { node: "${vars.name}" } }
+      - id: slowNode
+        when: vars.kind == "node-slow" && vars.object.startsWith("Node/")
+        finish: { outcome: handed-over, message: "${vars.found.en}", next: node-retire, with: { node: "${vars.name}" } }
+      - id: neighbour                     # the reason is the name of the node
+        when: vars.kind == "noisy-neighbour"
+        finish: { outcome: handed-over, message: "${vars.found.en}", next: node-load-relieve,
+                  with: { node: "${vars.related[0].reason}", resource: cpu } }
+      - id: volume
+        when: vars.action == "grow-volume"
+        finish: { outcome: handed-over, message: "${vars.found.en}", next: volume-capacity-iops-recover,
+                  with: { volume: "${vars.home}/${vars.name}" } }
       - id: webhook
         when: vars.kind == "webhook" && vars.action == "set-field"
         finish: { outcome: handed-over, message: "${vars.found.en}", next: admission-webhook-bypass, with: { bypass: true } }
@@ -151,7 +166,7 @@ protect:
 
 act:                                      # nodes and fields first: new pods need them
   - set:
-      ofPods: vars.fixes.filter(c, c.fix.action in ["roll-back", "raise-memory", "restart"])
+      ofPods: vars.fixes.filter(c, c.fix.action in ["roll-back", "raise-memory", "raise-cpu", "restart"])
       left: >-                            # the causes that this run does not fix
         steps.why.causes.filter(c, c.related).map(c, c.kind + c.object).filter(k, !vars.fixes.exists(c, c.kind + c.object == k))
       trial: 'params.steady < duration("1m") ? params.steady : duration("1m")'
@@ -161,7 +176,7 @@ act:                                      # nodes and fields first: new pods nee
     steps:
       - { id: open, run: nodes-admit-pods, with: { nodes: "${cause.fix.names}", taint: "${cause.fix.field}" } }
   - id: fields
-    title: Put fields back
+    title: Set fields
     foreach: { in: 'vars.fixes.filter(c, c.fix.action in ["set-field", "raise-quota"])', as: cause, max: 3 }
     steps:
       - id: field
@@ -200,7 +215,24 @@ verify:
     every: '${params.steady < duration("1m") ? duration("5s") : duration("20s")}'
     stable: ${params.steady}
     within: ${params.steady + duration("15m")}
-  - { id: more, when: "!steps.again.clean",
-      finish: { outcome: handed-over, message: 'The cause is fixed, but something remains. ${steps.again.finding.en}' } }
+  - id: harm
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: "${params.steady}" }
+  - id: last                              # metrics lag behind a fix, so what remained may have passed by now
+    title: Check what else remains
+    when: "!steps.again.clean"
+    action: kubernetes.diagnose
+    with: { namespace: "${params.namespace}", of: "${params.workload}" }
+    keep: { clean: "result.causes.all(c, !c.related) && !result.harmed", finding: result.finding }
+    on-failure: continue
+  - id: more
+    when: "!steps.last.clean.orValue(steps.again.clean)"
+    finish: { outcome: handed-over,
+              message: "The cause is fixed, but something remains. ${steps.last.finding.orValue(steps.again.finding).en} ${steps.harm.summary.en}" }
   - id: fixed
-    finish: { outcome: done, message: 'Fixed: ${vars.fixes.map(c, c.fix.object).join(", ")}. Make the same change at its source, and check that the alert resolves.' }
+    finish:
+      outcome: done
+      verified: ${steps.harm.gone}
+      message: >-
+        ${steps.harm.gone ? "Fixed:" : "The change was made in"} ${vars.fixes.map(c, c.fix.object).join(", ")}. ${steps.harm.summary.en}
+        Make the same change at its source.

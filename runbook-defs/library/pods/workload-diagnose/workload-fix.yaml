@@ -1,12 +1,12 @@
 block: workload-fix
-title: Roll a workload back, raise its memory limit or restart it, after approval
+title: Roll a workload back, raise its memory or CPU limit or restart it, after approval
 parameters:
   namespace: { type: name, description: Its namespace }
   workload: { type: string, description: Its kind and name }
-  action: { type: string, description: "roll-back, raise-memory or restart" }
+  action: { type: string, description: "roll-back, raise-memory, raise-cpu or restart" }
   from: { type: int, description: For a rollback the revision that fails }
   to: { type: int, description: For a rollback the revision to go back to }
-  container: { type: string, description: The container that needs more memory }
+  container: { type: string, description: The container that needs more memory or CPU }
   oldLimit: { type: string, description: Its present limit }
   limit: { type: string, description: Its new limit }
   all: { type: bool, description: A restart also replaces the pods that serve }
@@ -50,6 +50,15 @@ steps:
             run: workload-set-memory
             with: { namespace: "${params.namespace}", workload: "${params.workload}", container: "${params.container}",
                     limit: "${params.limit}", request: "", from: "${vars.revision}", trial: "${params.trial}" }
+          - id: cpu
+            title: Raise the CPU limit of ${params.workload}
+            when: params.action == "raise-cpu"
+            gate: Raise the CPU limit of ${params.container} in ${params.workload} from ${params.oldLimit} to ${params.limit}, and replace its pods?
+            guards:
+              - cpu-fits: { limit: "${params.limit}" }
+            run: workload-set-cpu
+            with: { namespace: "${params.namespace}", workload: "${params.workload}", container: "${params.container}",
+                    limit: "${params.limit}", from: "${vars.revision}", trial: "${params.trial}" }
           - id: restart
             title: Restart ${params.workload}
             when: params.action == "restart"

@@ -22,7 +22,7 @@
       @for(var runs : page.runs().value().stream().toList())
         @if(runs.cut())<p class="row late">${words.text("history.cut")}</p>@endif
         @for(var one : runs.page())
-          !{var run = one.run(); var tone = Tone.ofRun(run.state());}
+          !{var run = one.run(); var tone = Tone.ofRun(run.shownState());}
           <div class="row">
             @template.parts.icon(name = tone.icon(), tone = tone.style())
             <div class="grow">
@@ -35,7 +35,7 @@
               </p>
             </div>
             <div class="end">
-              @template.parts.badge(tone = tone, label = words.state(run.state()))
+              @template.parts.badge(tone = tone, label = words.state(run.shownState()))
               @if(page.activity().isPresent())@template.parts.evidence(visit = visit, of = PagePaths.run(run.id()), brief = true)@endif
             </div>
           </div>

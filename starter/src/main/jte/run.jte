@@ -4,14 +4,14 @@
 @import dev.tasuki.starter.console.run.RunScreen
 @param Visit visit
 @param RunScreen page
-!{var words = visit.words(); var run = page.run(); var tone = Tone.of(run.state());}
+!{var words = visit.words(); var run = page.run(); var tone = Tone.ofRun(run.shownState());}
 @template.parts.layout(visit = visit, title = run.title(), section = "", every = run.state().ended() ? 0 : 2, body = @`
   <header class="top" id="head" data-live>
     <span class="mark">@template.parts.icon(name = tone.icon(), tone = tone.style())</span>
     <div class="grow">
       <h1>${run.title()}</h1>
       <p class="muted facts">
-        @template.parts.badge(tone = tone, label = words.state(run.state().word()))
+        @template.parts.badge(tone = tone, label = words.state(run.shownState()))
         @if(run.drill())@template.parts.badge(tone = Tone.WAITING, label = words.text("incident.drill"))@endif
         @if(run.mode() != Mode.EXECUTE)@template.parts.badge(tone = Tone.BUSY, label = words.mode(run.mode().word()))@endif
         @if(run.target().isPlace())<span><strong>${run.target().name()}</strong> (${run.target().environment()})</span>@endif

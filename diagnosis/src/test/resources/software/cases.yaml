@@ -37,3 +37,13 @@
 - { name: shop-healthy, harmed: false, causes: [], says: No cause was found }
 - { name: shop-healthy-without-trace-collector, harmed: false, causes: [], says: No cause was found }
 - { name: shop-healthy-after-a-db-restart, harmed: false, causes: [], says: No cause was found }
+# "metered" are shops of RealMetricsIT, with the series of a real Prometheus that scraped real kubelets.
+- { name: metered-throttled, harmed: true, causes: [cpu-throttled Deployment/api raise-cpu], says: from 100m to 200m }
+- { name: metered-slow-stock, harmed: true, causes: [slow Deployment/stock manual], says: These wait for it }
+- { name: metered-surge, harmed: true, causes: [traffic Deployment/api set-field], says: from 1 to 3 replicas }
+- { name: metered-leak, harmed: false, causes: [memory-leak Deployment/api roll-back], says: SESSION_KIB }
+- { name: metered-filling, harmed: false, causes: [volume-filling PersistentVolumeClaim/data grow-volume], says: will be full in about }
+- { name: metered-neighbour, harmed: true, causes: [noisy-neighbour Pod/yearly manual], says: takes the CPU of node }
+- { name: metered-good-release, harmed: false, causes: [], says: No cause was found }
+- { name: metered-ordinary-rise, harmed: false, causes: [], says: No cause was found }
+- { name: metered-unchanged, harmed: false, causes: [], says: No cause was found }

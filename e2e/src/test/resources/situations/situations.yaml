@@ -34,7 +34,7 @@ two-bad-releases:
   findings:
     - { says: [new revision 3, pool_size, "roll back to revision 1, whose pods still serve"] }
     - { runbook: release-rollback, says: [would roll back to 1] }
-  fixes: [{ says: ["did not serve: revision 2", is healthy] }]
+  fixes: [{ says: ["did not serve: revision 2", are healthy] }]
 release-exits:
   steps:
     - deploy: {}
@@ -42,7 +42,7 @@ release-exits:
     - deploy: { first: "echo FATAL: DATABASE_URL is not set; exit 1" }
     - shows: '"restartCount":[1-9]'
   findings: [{ says: [namespace $NS, container app, exit 1, DATABASE_URL is not set, roll back to revision 1] }]
-  fixes: [{ says: [is healthy] }]
+  fixes: [{ says: [are healthy] }]
 release-crashes-later:
   steps:
     - deploy: {}
@@ -50,7 +50,7 @@ release-crashes-later:
     - deploy: { first: "(sleep 45; echo FATAL: the cache is corrupt; kill -USR1 1) & trap 'exit 3' USR1" }
     - shows: '(?s)("restartCount":[1-9].*){2}'
   findings: [{ says: [exit 3, the cache is corrupt, roll back to revision 1] }]
-  fixes: [{ says: [is healthy] }]
+  fixes: [{ says: [are healthy] }]
 init-container:
   steps:
     - deploy: {}
@@ -58,7 +58,7 @@ init-container:
     - deploy: { pod: { initContainers: [{ name: migrate, image: "127.0.0.1:5000/app:v1", command: [sh, -c, "echo ERROR: no table orders; exit 4"] }] } }
     - shows: '"restartCount":[1-9]'
   findings: [{ says: [init container migrate, exit 4, no table orders, roll back to revision 1] }]
-  fixes: [{ says: [is healthy] }]
+  fixes: [{ says: [are healthy] }]
 native-sidecar:
   steps:
     - deploy: {}
@@ -70,7 +70,7 @@ native-sidecar:
                 readinessProbe: { tcpSocket: { port: 15000 } } }
     - shows: '"restartCount":[1-9]'
   findings: [{ says: [container proxy, exit 5, no upstream, roll back to revision 1] }]
-  fixes: [{ says: [is healthy] }]
+  fixes: [{ says: [are healthy] }]
 second-container:
   steps:
     - deploy: {}
@@ -79,7 +79,7 @@ second-container:
     - deploy: { beside: { name: shipper, readinessProbe: { tcpSocket: { port: 15000 } }, image: "127.0.0.1:5000/app:v1", command: [sh, -c, "echo FATAL: no log sink; exit 6"] } }
     - shows: '"restartCount":[1-9]'
   findings: [{ says: [container shipper, exit 6, no log sink, roll back to revision 1] }]
-  fixes: [{ says: [is healthy] }]
+  fixes: [{ says: [are healthy] }]
 stateful-set:
   steps:
     - deploy: { kind: StatefulSet }
@@ -87,7 +87,7 @@ stateful-set:
     - deploy: { first: "echo FATAL: unknown flag; exit 1" }
     - shows: '"restartCount":[1-9]'
   findings: [{ with: { workload: StatefulSet/api }, says: [unknown flag, roll back to revision 1] }]
-  fixes: [{ with: { workload: StatefulSet/api }, says: [is healthy] }]
+  fixes: [{ with: { workload: StatefulSet/api }, says: [are healthy] }]
 daemon-set:
   steps:
     - deploy: { kind: DaemonSet }
@@ -95,7 +95,7 @@ daemon-set:
     - deploy: { first: "echo FATAL: unknown flag; exit 1" }
     - shows: '"restartCount":[1-9]'
   findings: [{ with: { workload: DaemonSet/api }, says: [unknown flag, roll back to revision 1], never: [fails only on] }]
-  fixes: [{ with: { workload: DaemonSet/api }, says: [is healthy] }]
+  fixes: [{ with: { workload: DaemonSet/api }, says: [are healthy] }]
 exec-format:
   steps:
     - apply: { apiVersion: v1, kind: ConfigMap, metadata: { name: program }, binaryData: { serve: f0VMRgIBAQAAAAAAAAAAAAIAtwA= } }
@@ -113,7 +113,7 @@ release-on-another-node:
     - deploy: { first: "echo FATAL: unknown setting; exit 1" }
     - shows: '"restartCount":[1-9]'
   findings: [{ says: [unknown setting, roll back to revision 1], never: [fails only on] }]
-  fixes: [{ says: [is healthy] }]
+  fixes: [{ says: [are healthy] }]
 alerted-pod-is-gone:
   steps:
     - deploy: { spec: { replicas: 1 } }
@@ -130,7 +130,7 @@ missing-configmap:
     - deploy: { container: { envFrom: [{ configMapRef: { name: settings-v2 } }] } }
     - shows: CreateContainerConfigError
   findings: [{ says: ['configmap "settings-v2" not found', roll back to revision 1], never: [exit 0] }]
-  fixes: [{ says: [is healthy], never: [exit 0] }]
+  fixes: [{ says: [are healthy], never: [exit 0] }]
 missing-secret:
   steps:
     - deploy: {}
@@ -138,7 +138,7 @@ missing-secret:
     - deploy: { pod: { volumes: [{ name: data, secret: { secretName: tls } }] } }
     - shows: 'secret \\"tls\\" not found'
   findings: [{ says: [Secret/tls, roll back to revision 1], never: [exit 0] }]
-  fixes: [{ says: [is healthy] }]
+  fixes: [{ says: [are healthy] }]
 missing-command:
   steps:
     - deploy: {}
@@ -146,7 +146,7 @@ missing-command:
     - deploy: { container: { command: [/bin/serve] } }
     - shows: StartError
   findings: [{ says: [/bin/serve, no such file, roll back to revision 1] }]
-  fixes: [{ says: [is healthy] }]
+  fixes: [{ says: [are healthy] }]
 readiness-probe:
   steps:
     - deploy: {}
@@ -154,7 +154,7 @@ readiness-probe:
     - deploy: { container: { readinessProbe: { httpGet: { path: /ready, port: 8080 }, periodSeconds: 3, timeoutSeconds: 9 } } }
     - shows: 'statuscode: 404[^}]*\}[^}]*"count":([4-9]|\d\d)'
   findings: [{ says: [readiness probe, "statuscode: 404", roll back to revision 1], never: [exit 0] }]
-  fixes: [{ says: [is healthy] }]
+  fixes: [{ says: [are healthy] }]
 liveness-probe:
   steps:
     - deploy: { container: { livenessProbe: { httpGet: { path: /, port: 8080 }, periodSeconds: 3, timeoutSeconds: 9 } } }
@@ -162,7 +162,7 @@ liveness-probe:
     - deploy: { first: "echo warming up for 90 s; sleep 90" }
     - shows: '"restartCount":[1-9]'
   findings: [{ says: [liveness probe kills, roll back to revision 1] }]
-  fixes: [{ says: [is healthy] }]
+  fixes: [{ says: [are healthy] }]
 
 # No release is the cause
 
@@ -184,7 +184,7 @@ configmap-edited-then-restarted:
     - kubectl: [rollout, restart, deployment/api]
     - shows: '"restartCount":[1-9]'
   findings: [{ ends: handed-over, says: [ConfigMap/settings, POOL must be a number], never: [would roll back] }]
-  fixes: [{ with: { setting: settings/POOL, value: "10" }, says: [is healthy] }]
+  fixes: [{ with: { setting: settings/POOL, value: "10" }, says: [are healthy] }]
 stale-lock:
   steps:
     - deploy: { first: "mkdir /data/lock || { echo FATAL: the lock is held; exit 1; }" }
@@ -192,7 +192,7 @@ stale-lock:
     - kubectl: [exec, $POD_NAME, --, sh, -c, "(sleep 1; kill 1) >/dev/null 2>&1 &"]
     - shows: '"lastState":\{"terminated":\{"exitCode":1'
   findings: [{ says: [the lock is held, would restart], never: [would roll back] }]
-  fixes: [{ says: [only its failing pods, is healthy] }]
+  fixes: [{ says: [only its failing pods, are healthy] }]
 dependency-down:
   steps:
     - apply: { apiVersion: v1, kind: Service, metadata: { name: db }, spec: { selector: { app: db }, ports: [{ port: 8080 }] } }
@@ -219,7 +219,7 @@ memory-after-release:
     - deploy: { first: "exec dd if=/dev/zero of=/dev/null bs=60M count=1" }
     - shows: '"lastState":\{"terminated":\{[^}]*OOMKilled'
   findings: [{ ends: handed-over, says: [memory limit 32Mi, release-rollback] }]
-  fixes: [{ runbook: release-rollback, says: [is healthy on release 1] }]
+  fixes: [{ runbook: release-rollback, says: [are healthy on release 1] }]
 memory-grows:
   steps:
     - deploy: { spec: { replicas: 1 }, first: "sleep 5; dd if=/dev/zero of=/dev/null bs=36M count=1 || exit 137" }
@@ -227,7 +227,7 @@ memory-grows:
   findings:
     - { ends: handed-over, says: [memory limit 32Mi, "next: pod-oom-eviction-recover"] }
     - { runbook: pod-oom-eviction-recover, says: [memory limit 32Mi, to 48Mi] }
-  fixes: [{ runbook: pod-oom-eviction-recover, says: [is healthy with 48Mi] }]
+  fixes: [{ runbook: pod-oom-eviction-recover, says: [are healthy with 48Mi] }]
 memory-of-a-child:                        # a kubelet does not resize a container that does not run
   steps:
     - deploy: { spec: { replicas: 1 }, first: "dd if=/dev/zero of=/dev/null bs=36M count=1 || { sleep 1; exit 1; }" }
@@ -247,14 +247,14 @@ evicted-for-its-own-limit:
     - deploy: { spec: { replicas: 1 }, container: { resources: { limits: { ephemeral-storage: 2Mi } } }, first: "dd if=/dev/zero of=/tmp/spool bs=1M count=5" }
     - shows: Evicted
   findings: [{ runbook: pod-oom-eviction-recover, ends: handed-over, says: [storage limit of their own, 2Mi], never: [pressure] }]
-  fixes: [{ runbook: pod-oom-eviction-recover, ends: handed-over, stops: 1, never: [is healthy, "asks:"] }]   # the kubelet stops it
+  fixes: [{ runbook: pod-oom-eviction-recover, ends: handed-over, stops: 1, never: [are healthy, "asks:"] }]   # the kubelet stops it
 
 # Images
 
 tag-never-pushed:
   steps: [{ deploy: {} }, ready, { deploy: { container: { image: "127.0.0.1:5000/app:v9" } } }, { shows: ImagePullBackOff }]
   findings: [{ runbook: image-pull-recover, ends: handed-over, says: ["app:v9", not found, "next: release-rollback"] }]
-  fixes: [{ runbook: release-rollback, says: [is healthy on release 1] }]
+  fixes: [{ runbook: release-rollback, says: [are healthy on release 1] }]
 tag-deleted:
   steps:
     - tag: "app:old"
@@ -338,7 +338,7 @@ volume-on-another-node:
     - deploy: { pod: { nodeSelector: { kubernetes.io/hostname: $N2 } } }
     - shows: PersistentVolume's node affinity
   findings: [{ says: [is tied to nodes, roll back to revision 1] }]
-  fixes: [{ says: [is healthy] }]
+  fixes: [{ says: [are healthy] }]
   afterwards: [{ kubectl: [delete, persistentvolume/$NS, --wait=false] }]
 volume-not-mounted:
   steps:
@@ -347,7 +347,7 @@ volume-not-mounted:
     - deploy: { pod: { volumes: [{ name: data, hostPath: { path: /absent, type: Directory } }] } }
     - shows: 'hostPath type check[^}]*\}[^}]*"count":[7-9]'
   findings: [{ says: [cannot mount a volume, /absent, roll back to revision 1] }]
-  fixes: [{ says: [is healthy] }]
+  fixes: [{ says: [are healthy] }]
 
 # Jobs
 

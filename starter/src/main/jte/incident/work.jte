@@ -9,7 +9,7 @@
 <section class="card">
   <h2>${words.text("runs")} <span class="count">${incident.runs().size()}</span></h2>
   @for(var run : incident.runs().reversed())
-    !{var tone = Tone.ofRun(run.state());}
+    !{var tone = Tone.ofRun(run.shownState());}
     <a class="row" href="${PagePaths.run(run.id())}">
       @template.parts.icon(name = tone.icon(), tone = tone.style())
       <div class="grow">
@@ -19,7 +19,7 @@
         @endfor
         <p class="muted facts"><span>${run.target()}</span><span>${words.mode(run.mode())}</span><span>@template.parts.time(words = words, at = run.started())</span></p>
       </div>
-      <div class="end">@template.parts.badge(tone = tone, label = words.state(run.state()))</div>
+      <div class="end">@template.parts.badge(tone = tone, label = words.state(run.shownState()))</div>
     </a>
   @else
     <p class="row muted">${words.text("incident.no-runs")}</p>

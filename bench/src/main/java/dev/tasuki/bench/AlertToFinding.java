@@ -2,8 +2,8 @@ package dev.tasuki.bench;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.tasuki.activities.diagnosis.Gatherer;
 import dev.tasuki.activities.kubernetes.access.UserKubeconfig;
-import dev.tasuki.activities.kubernetes.diagnosis.Gatherer;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.permission.ClusterRoles;

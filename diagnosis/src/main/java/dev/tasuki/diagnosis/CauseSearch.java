@@ -14,6 +14,7 @@ import dev.tasuki.diagnosis.rule.container.ProbeFlaw;
 import dev.tasuki.diagnosis.rule.errors.ErrorEvidence;
 import dev.tasuki.diagnosis.rule.errors.ErrorsRemain;
 import dev.tasuki.diagnosis.rule.errors.TableErrors;
+import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
@@ -48,7 +49,7 @@ final class CauseSearch {
   private final Map<Workload, List<FoundCause>> ofWorkloads = new HashMap<>();
   private final Set<Workload> finished = new HashSet<>();
 
-  CauseSearch(Situation situation) {
+  CauseSearch(Situation situation, SnapshotMetrics measured) {
     this.situation = situation;
     situation.examined().forEach(this::explain);
     situation.calls().stream()
@@ -57,6 +58,7 @@ final class CauseSearch {
     for (ClusterRule rule : Rules.OTHERS) {
       rule.check(situation).forEach(suspect -> add(suspect, depthOf(suspect)));
     }
+    new MeasuredCauses(measured, found, ofWorkloads).add();
   }
 
   List<FoundCause> all() {
@@ -300,16 +302,8 @@ final class CauseSearch {
     return first.isEmpty() ? otherwise : first;
   }
 
-  /** One object at fault in one way is one cause, however many workloads it hits. */
   private FoundCause add(Suspect suspect, int depth) {
-    String key =
-        suspect.kind()
-            + " "
-            + suspect.namespace()
-            + "/"
-            + suspect.object()
-            + (suspect.isVague() ? "?" : "");
-    FoundCause cause = found.computeIfAbsent(key, _ -> new FoundCause(suspect));
+    FoundCause cause = found.computeIfAbsent(FoundCause.key(suspect), _ -> new FoundCause(suspect));
     cause.depth = Math.max(cause.depth, depth);
     return cause;
   }

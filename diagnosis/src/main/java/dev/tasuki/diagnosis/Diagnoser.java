@@ -13,12 +13,15 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.aws.AwsResources;
 import dev.tasuki.diagnosis.change.Difference;
 import dev.tasuki.diagnosis.change.Timeline;
+import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.path.PodSetting;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
+import dev.tasuki.diagnosis.snapshot.Read;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.json.Json;
@@ -30,6 +33,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -50,10 +54,11 @@ public final class Diagnoser {
   private Diagnoser(Snapshot snapshot) {
     situation = new Situation(snapshot);
     cluster = situation.cluster();
-    CauseSearch search = new CauseSearch(situation);
+    SnapshotMetrics measured = new SnapshotMetrics(situation);
+    CauseSearch search = new CauseSearch(situation, measured);
     Ranking ranked = Ranking.of(search.all());
-    harm = Harm.of(situation);
-    leads = Leads.of(situation, search);
+    harm = Harm.of(situation, measured);
+    leads = Leads.of(measured, search);
     causes = ranked.shown();
     more = ranked.more().stream().map(one -> one.suspect.object()).toList();
   }
@@ -94,7 +99,23 @@ public final class Diagnoser {
                 one ->
                     new Lead(
                         one.namespace(), ShortText.of(one.object(), 400), Bilingual.of(one.text())))
-            .toList());
+            .toList(),
+        Stream.concat(
+                harm.series().stream(),
+                causes.stream().flatMap(one -> one.suspect.series().stream()))
+            .distinct()
+            .limit(4)
+            .toList(),
+        missingSignals().stream().map(Signal::word).toList(),
+        cluster.snapshot().unchecked().stream().limit(10).toList());
+  }
+
+  /** The calls and limits only serve other signals. */
+  private List<Signal> missingSignals() {
+    Set<Signal> missing =
+        EnumSet.complementOf(EnumSet.of(Signal.CALLS, Signal.CONNECTION_LIMIT, Signal.VOLUME_SIZE));
+    cluster.snapshot().series().forEach(one -> missing.remove(one.signal()));
+    return List.copyOf(missing);
   }
 
   private List<Change> changes(List<ApiObject> services) {
@@ -187,7 +208,7 @@ public final class Diagnoser {
               of.isEmpty() ? "Namespace/" + situation.namespace() : of,
               situation.namespace()));
     }
-    if (situation.traffic().fails() && harm.seen()) {
+    if (harm.ofRequests()) {
       parts.add(harm.text());
     }
     for (FoundCause cause : causes) {
@@ -222,7 +243,11 @@ public final class Diagnoser {
             ? Text.of("diagnosis.elsewhere", namespace)
             : first ? Text.of("diagnosis.in", namespace) : Text.of("diagnosis.also", namespace));
     parts.add(suspect.summary());
-    parts.addAll(suspect.evidence().stream().limit(first ? 4 : 2).toList());
+    parts.addAll(
+        suspect.evidence().stream()
+            .filter(one -> !one.equals(harm.text()))
+            .limit(first ? 4 : 2)
+            .toList());
     cause.symptoms.stream()
         .filter(
             symptom ->
@@ -303,7 +328,9 @@ public final class Diagnoser {
 
   private Text unread() {
     List<Text> unread =
-        cluster.snapshot().unread().stream()
+        Stream.concat(
+                cluster.snapshot().unread().stream(),
+                cluster.snapshot().unchecked().stream().filter(Read.Metrics::isOf))
             .map(one -> Text.join(" ", one.what(), why(one.why())))
             .toList();
     return unread.isEmpty()

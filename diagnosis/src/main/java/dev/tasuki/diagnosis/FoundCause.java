@@ -35,4 +35,14 @@ final class FoundCause {
     return isRelated()
         && suspect.workload().filter(one -> one.desired() > 0 && one.available() == 0).isPresent();
   }
+
+  /** One object at fault in one way is one cause, however many workloads it hits. */
+  static String key(Suspect suspect) {
+    return suspect.kind()
+        + " "
+        + suspect.namespace()
+        + "/"
+        + suspect.object()
+        + (suspect.isVague() ? "?" : "");
+  }
 }

@@ -1,34 +1,53 @@
 package dev.tasuki.diagnosis;
 
+import dev.tasuki.catalogue.kubernetes.diagnosis.KeptSeries;
+import dev.tasuki.diagnosis.metrics.Rise;
+import dev.tasuki.diagnosis.metrics.SeriesExcerpt;
+import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.path.FailingRequests;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * What users suffer.
  *
- * @param seen requests fail, or a workload has no pod available
+ * @param seen requests fail or are slow, or a workload has no pod available
+ * @param ofRequests it is of the first kind
+ * @param series that shows it
  */
-record Harm(boolean seen, Text text) {
+record Harm(boolean seen, boolean ofRequests, Text text, Optional<KeptSeries> series) {
   private static final int ROUTES = 2;
 
-  static Harm of(Situation situation) {
+  private Harm(boolean seen, Text text) {
+    this(seen, false, text, Optional.empty());
+  }
+
+  static Harm of(Situation situation, SnapshotMetrics measured) {
     List<FailingRequests> failing =
         situation.traffic().failing().stream()
             .filter(one -> situation.depth(one.workload()) >= 0)
             .toList();
+    Optional<Rise> rise = measured.harmOfUsers();
     if (!failing.isEmpty()) {
-      return new Harm(true, ofRequests(situation, failing));
+      return new Harm(true, true, ofRequests(situation, failing), rise.map(SeriesExcerpt::of));
     }
     List<Workload> down =
         situation.path().stream().filter(one -> one.desired() > 0 && one.available() == 0).toList();
     if (!down.isEmpty()) {
       return new Harm(true, Text.of("diagnosis.harm-down", Phrases.some(down)));
+    }
+    if (rise.isPresent()) {
+      return new Harm(true, true, rise.get().text(), rise.map(SeriesExcerpt::of));
+    }
+    if (situation.path().stream().anyMatch(one -> measured.of(one, Signal.LATENCY).isPresent())) {
+      return new Harm(false, Text.of("diagnosis.harm-measured"));
     }
     long served = situation.path().stream().mapToLong(situation.traffic()::served).max().orElse(0);
     return new Harm(

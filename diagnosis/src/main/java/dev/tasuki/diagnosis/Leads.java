@@ -10,6 +10,8 @@ import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ConfigEdit;
 import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.metrics.MetricLeads;
+import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.rule.network.ServiceMissing;
 import dev.tasuki.diagnosis.snapshot.ApiEvent;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
@@ -72,17 +74,28 @@ final class Leads {
         search.all().stream().map(one -> one.suspect.object()).collect(Collectors.toSet());
   }
 
-  static List<Seen> of(Situation situation, CauseSearch search) {
-    Leads leads = new Leads(situation, search);
+  static List<Seen> of(SnapshotMetrics measured, CauseSearch search) {
+    Leads leads = new Leads(measured.situation(), search);
     return Stream.of(
             leads.unusableRows(),
             leads.errors(),
+            leads.ofMetrics(measured),
             leads.conditions(),
             leads.warnings(),
             leads.danglingAddresses())
         .flatMap(some -> some)
         .limit(MOST)
         .toList();
+  }
+
+  private Stream<Seen> ofMetrics(SnapshotMetrics measured) {
+    Set<String> seen = new HashSet<>(blamed);
+    return situation.path().stream()
+        .filter(one -> !search.explains(one))
+        .flatMap(one -> MetricLeads.of(measured, one).stream())
+        .filter(one -> seen.add(one.object()))
+        .limit(ERRORS)
+        .map(one -> new Seen(one.namespace(), one.object(), one.text()));
   }
 
   private Stream<Seen> unusableRows() {

@@ -70,8 +70,10 @@ public final class Reads {
   public static List<Read> next(Snapshot snapshot) {
     Set<String> tried = new HashSet<>(snapshot.answered());
     snapshot.unread().forEach(one -> tried.add(one.what()));
+    snapshot.unchecked().forEach(one -> tried.add(one.what()));
     Reads needs = new Reads(new Situation(snapshot));
     needs.namespaces();
+    needs.reads.addAll(MetricReads.of(needs.situation));
     needs.logs().limit(LOGS).forEach(needs.reads::add);
     needs.situation.examined().forEach(needs::around);
     needs.names();

@@ -7,6 +7,11 @@ import dev.tasuki.activities.aws.generic.CallAwsHandler;
 import dev.tasuki.activities.aws.generic.ParameterSecrets;
 import dev.tasuki.activities.aws.generic.ReadMetricHandler;
 import dev.tasuki.activities.aws.sdk.SdkCalls;
+import dev.tasuki.activities.diagnosis.DiagnoseCapacityHandler;
+import dev.tasuki.activities.diagnosis.DiagnoseHandler;
+import dev.tasuki.activities.diagnosis.DiagnoseNodeLoadHandler;
+import dev.tasuki.activities.diagnosis.FindSymptomsHandler;
+import dev.tasuki.activities.diagnosis.MeasureRecoveryHandler;
 import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.kubernetes.AccessReviewHandler;
 import dev.tasuki.activities.kubernetes.ApiHealthHandler;
@@ -28,10 +33,6 @@ import dev.tasuki.activities.kubernetes.container.PodLogsHandler;
 import dev.tasuki.activities.kubernetes.container.PodWorks;
 import dev.tasuki.activities.kubernetes.container.RunJobHandler;
 import dev.tasuki.activities.kubernetes.container.ToolJob;
-import dev.tasuki.activities.kubernetes.diagnosis.DiagnoseCapacityHandler;
-import dev.tasuki.activities.kubernetes.diagnosis.DiagnoseHandler;
-import dev.tasuki.activities.kubernetes.diagnosis.DiagnoseNodeLoadHandler;
-import dev.tasuki.activities.kubernetes.diagnosis.FindSymptomsHandler;
 import dev.tasuki.activities.kubernetes.drain.DrainNodeHandler;
 import dev.tasuki.activities.kubernetes.drain.DrainPlanHandler;
 import dev.tasuki.activities.kubernetes.helm.HelmHistoryHandler;
@@ -134,7 +135,8 @@ public final class ShippedHandlers {
             new RestartHandler(clusters, clock),
             new RolloutHandler(clusters, clock),
             new RolloutStatusHandler(clusters, clock),
-            new DiagnoseHandler(clusters, clock),
+            new DiagnoseHandler(clusters, monitoring, clock),
+            new MeasureRecoveryHandler(clusters, monitoring, clock),
             new DiagnoseCapacityHandler(clusters, clock),
             new DiagnoseNodeLoadHandler(clusters, clock),
             new InspectWorkloadHandler(clusters, clock),

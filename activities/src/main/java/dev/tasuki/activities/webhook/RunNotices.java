@@ -91,7 +91,7 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
   private WebhookNotice notice(
       Announcement announcement, String key, String kind, List<String> lines) {
     RunView view = announcement.view();
-    String state = Messages.of(RunMessage.class, language).text("state." + view.state().word());
+    String state = Messages.of(RunMessage.class, language).text("state." + view.shownState());
     return new WebhookNotice(
         announcement.run().firstRunId() + ":" + key,
         DrillMark.on(

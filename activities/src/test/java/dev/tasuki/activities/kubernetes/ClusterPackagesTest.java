@@ -67,7 +67,8 @@ class ClusterPackagesTest {
               Map.entry("aws.limit", Set.of(AWS_CALL)),
               Map.entry("aws.sdk", Set.of(AWS_CALL)),
               Map.entry("kubernetes.certmanager", Set.of(ACCESS, VIEW, OBJECT)),
-              Map.entry("kubernetes.diagnosis", Set.of(ACCESS, VIEW, READ)),
+              Map.entry("diagnosis.metrics", Set.of(ACCESS, READ)),
+              Map.entry("diagnosis", Set.of("diagnosis.metrics", ACCESS, VIEW, READ)),
               Map.entry("kubernetes.helm", Set.of(ACCESS, VIEW, CONTAINER)),
               Map.entry("kubernetes.mesh", Set.of(ACCESS, VIEW, READ, OBJECT, CONTAINER))));
 

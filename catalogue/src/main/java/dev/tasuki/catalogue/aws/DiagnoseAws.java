@@ -16,11 +16,14 @@ public final class DiagnoseAws {
   public static final ActionContract<Input, Output> CONTRACT =
       ActionContract.read("aws.diagnose", Input.class, Output.class)
           .summary(
-              "Asks CloudTrail and AWS Health about the resources that a failing workload uses.")
+              "Asks CloudTrail, CloudWatch and AWS Health about the resources that a failing workload uses.")
           .onAccount()
           .timing(Timing.ofRead().lasting(Duration.ofMinutes(1), Duration.ofMinutes(2)))
           .iam(
-              "cloudtrail:LookupEvents", "health:DescribeAffectedEntities", "health:DescribeEvents")
+              "cloudtrail:LookupEvents",
+              "cloudwatch:GetMetricData",
+              "health:DescribeAffectedEntities",
+              "health:DescribeEvents")
           .manual(
               "aws cloudtrail lookup-events --lookup-attributes AttributeKey=ResourceName,AttributeValue=NAME")
           .build();
@@ -46,7 +49,7 @@ public final class DiagnoseAws {
   public record Output(
       @Describe(
               value =
-                  "The resources that errors point at and that were changed or have an open Health event. An empty list does not prove health.",
+                  "The resources that errors point at and that were changed, have a metric that has risen, or have an open Health event. An empty list does not prove health.",
               example = "[ orders ]")
           @Bounds(max = "3")
           List<String> causes,

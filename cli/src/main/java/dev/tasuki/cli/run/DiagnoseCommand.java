@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -32,6 +34,10 @@ import picocli.CommandLine.Parameters;
       "3:the cluster could not be read, or only in part and no cause was found"
     })
 public final class DiagnoseCommand extends OutputCommand {
+  private static final Pattern PROMETHEUS =
+      Pattern.compile(
+          "none|[-a-z0-9]+/[-a-z0-9]+:[0-9]{1,5}|https?://[-\\w.:\\[\\]]+(/[^\\s?#]*)?");
+  private static final Pattern LABEL = Pattern.compile("[A-Za-z_]\\w*=\\S+");
   private static final Pattern TARGET =
       Pattern.compile(
           "([a-z0-9](?:[-a-z0-9]{0,61}[a-z0-9])?)"
@@ -70,6 +76,20 @@ public final class DiagnoseCommand extends OutputCommand {
   List<String> masks = new ArrayList<>();
 
   @Option(
+      names = "--prometheus",
+      paramLabel = "URL",
+      description =
+          "Where the metrics are: a URL, a Service as NAMESPACE/NAME:PORT, or none. Default: the Prometheus that is found in the cluster.")
+  Optional<String> prometheus = Optional.empty();
+
+  @Option(
+      names = "--prometheus-label",
+      paramLabel = "NAME=VALUE",
+      description =
+          "A label of this cluster's series, where Prometheus has those of several. May be repeated.")
+  List<String> labels = new ArrayList<>();
+
+  @Option(
       names = {"-A", "--all-namespaces"},
       description = "Lists what is broken in the whole cluster, the worst first.")
   boolean all;
@@ -93,13 +113,20 @@ public final class DiagnoseCommand extends OutputCommand {
     }
     if (!all
         && target.isEmpty()
-        && (snapshot.isEmpty() || context.isPresent() || kubeconfig.isPresent())) {
+        && (snapshot.isEmpty()
+            || context.isPresent()
+            || kubeconfig.isPresent()
+            || prometheus.isPresent())) {
       throw wrongUsage("diagnose.no-target");
     }
     for (String mask : masks) {
       if (!Masks.isUsablePattern(mask)) {
         throw wrongUsage("diagnose.mask", TerminalText.line(mask));
       }
+    }
+    // It is not quoted, since a URL may have a password.
+    if (prometheus.isPresent() && !PROMETHEUS.matcher(prometheus.get()).matches()) {
+      throw wrongUsage("diagnose.prometheus");
     }
     Optional<Matcher> parts = target.map(TARGET::matcher);
     if (parts.isPresent() && !parts.get().matches()) {
@@ -116,7 +143,20 @@ public final class DiagnoseCommand extends OutputCommand {
         context,
         json || output == Output.json,
         masks,
-        all);
+        all,
+        prometheus,
+        labels());
+  }
+
+  private SortedMap<String, String> labels() {
+    SortedMap<String, String> byName = new TreeMap<>();
+    for (String label : labels) {
+      if (!LABEL.matcher(label).matches()) {
+        throw wrongUsage("diagnose.label", TerminalText.line(label));
+      }
+      byName.put(label.substring(0, label.indexOf('=')), label.substring(label.indexOf('=') + 1));
+    }
+    return byName;
   }
 
   /** By any of the names that kubectl takes. */

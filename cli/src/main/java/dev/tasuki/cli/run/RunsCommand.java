@@ -9,7 +9,6 @@ import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.TerminalText;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -104,7 +103,9 @@ public final class RunsCommand extends ServerCommand {
 
   /** A state of ours in words; what Temporal itself ended keeps Temporal's word. */
   private String state(RunSummary run) {
-    return known(run) ? text("runs.state." + run.state()) : TerminalText.line(run.state());
+    return RunState.hasText(run.shownState())
+        ? text("runs.state." + run.shownState())
+        : TerminalText.line(run.state());
   }
 
   private String now(RunSummary run) {
@@ -121,9 +122,5 @@ public final class RunsCommand extends ServerCommand {
       case "running", "waiting", "held", "paused", "undoing" -> text("runs.now." + run.state());
       default -> TerminalText.line(run.now());
     };
-  }
-
-  private static boolean known(RunSummary run) {
-    return Arrays.stream(RunState.values()).anyMatch(state -> state.word().equals(run.state()));
   }
 }

@@ -1,7 +1,10 @@
 package dev.tasuki.configuration.installation;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What the command line passes to {@link Program#DIAGNOSE}, as JSON.
@@ -10,6 +13,8 @@ import java.util.Optional;
  * @param of kind and name; empty for the whole namespace
  * @param masks the user's own regular expressions for what is masked
  * @param all every namespace, in place of one
+ * @param prometheus a URL, a Service or {@code none}; absent to look for one in the cluster
+ * @param labels that the series of this cluster have
  */
 public record DiagnoseRequest(
     Optional<String> namespace,
@@ -19,8 +24,11 @@ public record DiagnoseRequest(
     Optional<String> context,
     boolean json,
     List<String> masks,
-    boolean all) {
+    boolean all,
+    Optional<String> prometheus,
+    SortedMap<String, String> labels) {
   public DiagnoseRequest {
+    labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     masks = List.copyOf(masks);
   }
 }

@@ -66,18 +66,14 @@ public final class SystemsReader {
 
   private SystemsReader keysOf(SystemKind kind) {
     return switch (kind) {
-      case ALERTMANAGER, PROMETHEUS ->
-          http()
-              .login()
-              .require("url")
-              .setting("tenant", WORD)
-              .setting("tenant-header", like("[-A-Za-z0-9]+", "THANOS-TENANT"), "X-Scope-OrgID")
-              .aws();
+      case ALERTMANAGER -> monitoring();
+      case PROMETHEUS -> monitoring().labels();
       case DATADOG ->
           http("https://api.datadoghq.com")
               .secret("api-key")
               .secret("application-key")
-              .require("api-key", "application-key");
+              .require("api-key", "application-key")
+              .labels();
       case PAGERDUTY ->
           http("https://api.pagerduty.com")
               .setting("events-url", SystemsReader::address, "https://events.pagerduty.com")
@@ -220,6 +216,24 @@ public final class SystemsReader {
   private SystemsReader secret(String key) {
     in.value(key, ValueForms.secret(key)).ifPresent(value -> secrets.put(key, value));
     return this;
+  }
+
+  private SystemsReader monitoring() {
+    return http()
+        .login()
+        .require("url")
+        .setting("tenant", WORD)
+        .setting("tenant-header", like("[-A-Za-z0-9]+", "THANOS-TENANT"), "X-Scope-OrgID")
+        .aws();
+  }
+
+  /** What the series of its targets have, where it holds those of other clusters too. */
+  private SystemsReader labels() {
+    return mapping(
+        "labels",
+        like("[A-Za-z_]\\w{0,62}", "cluster"),
+        like("[-\\w.:/]{1,200}", "prod-a"),
+        settings);
   }
 
   private <T> SystemsReader mapping(String key, ValueForm<T> form, Map<String, T> into) {

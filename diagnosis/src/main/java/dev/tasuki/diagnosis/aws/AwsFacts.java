@@ -1,12 +1,13 @@
 package dev.tasuki.diagnosis.aws;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
+import dev.tasuki.diagnosis.metrics.Series;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 
 /**
- * What CloudTrail and Health said.
+ * What CloudTrail, Health and CloudWatch said.
  *
  * @param trailGaps why changes may be missing; empty if none can be
  * @param healthGaps likewise for Health's events
@@ -15,8 +16,12 @@ public record AwsFacts(
     List<TrailChange> changes,
     List<HealthEvent> events,
     List<Text> trailGaps,
-    List<Text> healthGaps) {
+    List<Text> healthGaps,
+    List<Measured> series,
+    List<Text> metricGaps) {
   public AwsFacts {
+    series = List.copyOf(series);
+    metricGaps = metricGaps.stream().distinct().toList();
     changes = changes.stream().distinct().toList();
     events = List.copyOf(events);
     trailGaps = trailGaps.stream().distinct().toList();
@@ -32,4 +37,7 @@ public record AwsFacts(
    * @param named Health lists this very resource as affected
    */
   public record HealthEvent(AwsResource resource, Instant since, String code, boolean named) {}
+
+  /** A series of the resource. */
+  public record Measured(AwsResource resource, Series series) {}
 }

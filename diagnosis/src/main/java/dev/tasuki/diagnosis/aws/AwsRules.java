@@ -5,14 +5,21 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.diagnosis.aws.AwsFacts.HealthEvent;
 import dev.tasuki.diagnosis.aws.AwsFacts.TrailChange;
+import dev.tasuki.diagnosis.metrics.Rise;
+import dev.tasuki.diagnosis.metrics.Series;
+import dev.tasuki.diagnosis.metrics.Signal;
+import dev.tasuki.diagnosis.metrics.Trend;
+import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,6 +29,8 @@ import java.util.stream.Stream;
  */
 public final class AwsRules {
   private static final int LISTED = 3;
+  private static final Duration LATE = Duration.ofMinutes(10);
+  private static final Duration SOON = Duration.ofHours(4);
 
   /** Changes that cannot fail a request. */
   private static final Pattern HARMLESS =
@@ -32,13 +41,15 @@ public final class AwsRules {
 
   private AwsRules() {}
 
-  public static DiagnoseAws.Output judge(List<AwsResource> resources, AwsFacts facts) {
+  public static DiagnoseAws.Output judge(List<AwsResource> resources, AwsFacts facts, Instant now) {
     List<Entry> entries =
-        Stream.concat(
+        Stream.of(
                 facts.events().stream().map(AwsRules::entry),
+                facts.series().stream().flatMap(one -> entry(one, now).stream()),
                 facts.changes().stream()
                     .filter(change -> !HARMLESS.matcher(change.operation()).matches())
                     .map(AwsRules::entry))
+            .flatMap(some -> some)
             .sorted(Comparator.comparing(Entry::at).reversed())
             .toList();
     List<Entry> causes = new ArrayList<>();
@@ -61,6 +72,7 @@ public final class AwsRules {
     }
     parts.addAll(facts.trailGaps().stream().limit(2).toList());
     parts.addAll(facts.healthGaps().stream().limit(2).toList());
+    parts.addAll(facts.metricGaps().stream().limit(2).toList());
     List<Text> others =
         entries.stream().filter(one -> !causes.contains(one)).map(Entry::text).distinct().toList();
     if (!others.isEmpty()) {
@@ -96,8 +108,47 @@ public final class AwsRules {
         : new Entry(
             event.resource(),
             event.since(),
-            2,
+            3,
             Text.of("aws-side.issue", event.code(), time(event.since())));
+  }
+
+  /** A rise, or storage that will be used up within hours. CloudWatch is some minutes behind. */
+  private static Optional<Entry> entry(AwsFacts.Measured measured, Instant now) {
+    Series series = measured.series();
+    if (series.end().plus(LATE).isBefore(now)) {
+      return Optional.empty();
+    }
+    if (series.signal() == Signal.VOLUME_FREE) {
+      return Trend.in(series, series.end())
+          .filter(trend -> trend.perSecond() < 0 && trend.timeTo(0).compareTo(SOON) < 0)
+          .map(
+              trend ->
+                  new Entry(
+                      measured.resource(),
+                      trend.since(),
+                      2,
+                      Text.of(
+                          "aws-side.falls",
+                          series.part(),
+                          series.object(),
+                          series.shown(series.last()),
+                          Situation.rounded(trend.timeTo(0)))));
+    }
+    return Rise.in(series, series.end())
+        .filter(rise -> !rise.over())
+        .map(
+            rise ->
+                new Entry(
+                    measured.resource(),
+                    rise.since(),
+                    2,
+                    Text.of(
+                        "aws-side.rose",
+                        series.part(),
+                        series.object(),
+                        series.shown(rise.usual()),
+                        series.shown(rise.level()),
+                        time(rise.since()))));
   }
 
   private static String time(Instant at) {

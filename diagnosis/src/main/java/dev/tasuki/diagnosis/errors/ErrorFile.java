@@ -1,26 +1,16 @@
 package dev.tasuki.diagnosis.errors;
 
+import static dev.tasuki.diagnosis.errors.TableFile.invalid;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** One YAML file of the table, as docs/start/diagnose.md describes it. */
 record ErrorFile(
@@ -46,7 +36,7 @@ record ErrorFile(
    * @throws RunbookException {@code INPUT_INVALID}
    */
   static List<ErrorPhrase> phrases(String name, String yaml) {
-    ErrorFile file = parse(yaml);
+    ErrorFile file = TableFile.parse(yaml, ErrorFile.class);
     if (file.rows().isEmpty()) {
       throw invalid(Text.of("diagnosis.rows-none"));
     }
@@ -55,37 +45,6 @@ record ErrorFile(
       phrases.addAll(file.phrases(name, i));
     }
     return phrases;
-  }
-
-  private static ErrorFile parse(String yaml) {
-    try {
-      Object tree =
-          new Load(LoadSettings.builder().setMaxAliasesForCollections(0).build())
-              .loadFromString(yaml);
-      if (!(tree instanceof Map<?, ?>)) {
-        throw invalid(Text.of("diagnosis.rows-none"));
-      }
-      return Json.mapper()
-          .readerFor(ErrorFile.class)
-          .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .with(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY)
-          .readValue(Json.mapper().<JsonNode>valueToTree(tree));
-    } catch (JsonMappingException e) {
-      String place =
-          e.getPath().stream()
-              .map(
-                  step ->
-                      step.getFieldName() == null
-                          ? String.valueOf(step.getIndex() + 1)
-                          : step.getFieldName())
-              .collect(Collectors.joining("."));
-      throw invalid(Text.of("diagnosis.rows-field", ShortText.of(place, 100)));
-    } catch (YamlEngineException | IOException | IllegalArgumentException e) {
-      throw invalid(
-          Text.of(
-              "diagnosis.rows-syntax",
-              ShortText.of(String.valueOf(e.getMessage()).replaceAll("\\s+", " "), 200)));
-    }
   }
 
   private List<ErrorPhrase> phrases(String name, int index) {
@@ -117,9 +76,5 @@ record ErrorFile(
       throw invalid(Text.of("diagnosis.rows-incomplete", index + 1));
     }
     return phrases;
-  }
-
-  private static RunbookException invalid(Text why) {
-    return new RunbookException(RunbookError.INPUT_INVALID, why);
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.diagnosis.errors;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -11,6 +12,8 @@ import java.util.stream.Stream;
  * @param parts in lower case, none of them empty
  */
 record ErrorPhrase(List<String> parts, KnownError row) {
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("[^a-z0-9*]+");
+
   ErrorPhrase {
     parts = List.copyOf(parts);
   }
@@ -27,14 +30,22 @@ record ErrorPhrase(List<String> parts, KnownError row) {
     return parts.stream().mapToInt(String::length).sum();
   }
 
-  /** The longest whole word that every matching line has; empty if there is none. */
+  /**
+   * A whole word that every matching line has; empty if there is none. A code is rarer than the
+   * words around it, and else the longest is taken.
+   */
   String keyword() {
     // A letter beside each star marks the words that may go on there.
     String marked = String.join("0*0", parts);
-    return Stream.of(marked.split("[^a-z0-9*]+", -1))
+    return BETWEEN_WORDS
+        .splitAsStream(marked)
         .filter(word -> !word.contains("*"))
-        .max(Comparator.comparingInt(String::length))
+        .max(Comparator.comparing(ErrorPhrase::isCode).thenComparingInt(String::length))
         .orElse("");
+  }
+
+  private static boolean isCode(String word) {
+    return word.length() > 3 && Character.isDigit(word.charAt(word.length() - 1));
   }
 
   boolean isIn(String lowerCase) {

@@ -143,4 +143,11 @@ public final class ErrorTable {
     }
     return words;
   }
+
+  /** Whether a database or a broker of the shipped rows usually listens there. */
+  public boolean isPortOfAServer(int port) {
+    return byKeyword.values().stream()
+        .flatMap(List::stream)
+        .anyMatch(phrase -> phrase.row().ports().contains(port));
+  }
 }

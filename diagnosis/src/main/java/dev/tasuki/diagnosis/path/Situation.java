@@ -105,7 +105,12 @@ public final class Situation {
 
   /** How long ago, such as {@code 3m}. */
   public String age(Instant at) {
-    long seconds = Math.max(0, Duration.between(at, now()).toSeconds());
+    return rounded(Duration.between(at, now()));
+  }
+
+  /** In one unit, such as {@code 3m}. */
+  public static String rounded(Duration span) {
+    long seconds = Math.max(0, span.toSeconds());
     long unit = seconds < 120 ? 1 : seconds < 7200 ? 60 : seconds < 172_800 ? 3600 : 86_400;
     return DurationText.write(Duration.ofSeconds(seconds / unit * unit));
   }

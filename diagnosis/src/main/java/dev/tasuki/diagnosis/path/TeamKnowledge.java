@@ -1,6 +1,7 @@
 package dev.tasuki.diagnosis.path;
 
 import dev.tasuki.diagnosis.errors.ErrorTable;
+import dev.tasuki.diagnosis.metrics.MetricTable;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Cluster;
@@ -11,14 +12,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * What a team has written about its own logs: rows in ConfigMaps, and normal lines in annotations.
+ * What a team has written about its own logs and metrics: rows in ConfigMaps, and normal lines in
+ * annotations.
  */
 public final class TeamKnowledge {
   /** The label of a ConfigMap whose values are files of the error table. */
   public static final String ROWS = "tasuki.dev/errors";
+
+  /** The label of a ConfigMap whose values are files of the table of signals. */
+  public static final String SIGNALS = "tasuki.dev/signals";
 
   /** The annotation of a workload or namespace that has phrases, one a line. */
   public static final String NORMAL = "tasuki.dev/normal-lines";
@@ -28,23 +34,35 @@ public final class TeamKnowledge {
 
   private final Cluster cluster;
   private final Map<String, ErrorTable> tables = new HashMap<>();
+  private final Map<String, MetricTable> signals = new HashMap<>();
   private final List<Mistake> mistakes = new ArrayList<>();
 
   public TeamKnowledge(Cluster cluster) {
     this.cluster = cluster;
-    cluster
-        .all("ConfigMap")
-        .filter(map -> map.labels().containsKey(ROWS))
-        .forEach(
-            map -> ApiFields.map(map.at("/data")).forEach((file, yaml) -> add(map, file, yaml)));
+    readFiles(
+        ROWS,
+        (map, yaml) -> tables.put(map.namespace(), table(map.namespace()).with(map.id(), yaml)));
+    readFiles(
+        SIGNALS, (map, yaml) -> signals.put(map.namespace(), signals(map.namespace()).with(yaml)));
   }
 
-  private void add(ApiObject source, String file, String yaml) {
-    try {
-      tables.put(source.namespace(), table(source.namespace()).with(source.id(), yaml));
-    } catch (RunbookException e) {
-      mistakes.add(new Mistake(source, file, e.text()));
+  private void readFiles(String label, BiConsumer<ApiObject, String> reader) {
+    for (ApiObject map :
+        cluster.all("ConfigMap").filter(one -> one.labels().containsKey(label)).toList()) {
+      ApiFields.map(map.at("/data"))
+          .forEach(
+              (file, yaml) -> {
+                try {
+                  reader.accept(map, yaml);
+                } catch (RunbookException e) {
+                  mistakes.add(new Mistake(map, file, e.text()));
+                }
+              });
     }
+  }
+
+  public MetricTable signals(String namespace) {
+    return signals.containsKey(namespace) ? signals.get(namespace) : MetricTable.shipped();
   }
 
   public ErrorTable table(String namespace) {

@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.change.Writes;
+import dev.tasuki.diagnosis.metrics.Unit;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
@@ -165,6 +166,35 @@ public final class ProposedFix {
     fix.before = limit;
     fix.after = raised;
     return fix;
+  }
+
+  /** To twice as much. */
+  public static ProposedFix raiseCpu(Workload workload, String container, String limit) {
+    String raised = Unit.CORES.shown(ApiFields.quantity(limit) * 2);
+    ProposedFix fix =
+        new ProposedFix(
+            Fix.Action.RAISE_CPU, workload.resource(), Text.of("diagnosis.fix-cpu", limit, raised));
+    fix.container = container;
+    fix.before = limit;
+    fix.after = raised;
+    return fix;
+  }
+
+  /** To a count that it never had, so that it is a suggestion. */
+  public static ProposedFix addReplicas(Workload workload, long replicas) {
+    ProposedFix fix =
+        new ProposedFix(
+            Fix.Action.SET_FIELD,
+            workload.resource(),
+            Text.of("diagnosis.fix-replicas", workload, workload.desired(), replicas));
+    fix.field = "/spec/replicas";
+    fix.before = workload.resource().at(fix.field).toString();
+    fix.after = String.valueOf(replicas);
+    return fix;
+  }
+
+  public static ProposedFix growVolume(ApiObject claim) {
+    return new ProposedFix(Fix.Action.GROW_VOLUME, claim, Text.of("diagnosis.fix-volume"));
   }
 
   public static ProposedFix raiseQuota(ApiObject quota, String resource, String limit) {

@@ -1,9 +1,13 @@
 package dev.tasuki.diagnosis.rule;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.catalogue.kubernetes.diagnosis.KeptSeries;
 import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.errors.KnownError;
+import dev.tasuki.diagnosis.metrics.Rise;
+import dev.tasuki.diagnosis.metrics.SeriesExcerpt;
+import dev.tasuki.diagnosis.metrics.Trend;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -20,6 +24,7 @@ public final class Suspect {
   private final Text summary;
   private final List<Text> evidence = new ArrayList<>();
   private final List<Text> ruledOut = new ArrayList<>();
+  private final List<KeptSeries> series = new ArrayList<>();
   private Optional<Workload> workload = Optional.empty();
   private String reason = "";
   private String error = "";
@@ -87,6 +92,21 @@ public final class Suspect {
       evidence.add(text);
     }
     return this;
+  }
+
+  /** Adds a rise as evidence, and keeps its series. */
+  public Suspect because(Rise rise) {
+    series.add(SeriesExcerpt.of(rise));
+    return because(rise.text());
+  }
+
+  public Suspect because(Trend trend) {
+    series.add(SeriesExcerpt.of(trend));
+    return because(trend.text());
+  }
+
+  public List<KeptSeries> series() {
+    return List.copyOf(series);
   }
 
   public Suspect ruledOut(Text rival) {

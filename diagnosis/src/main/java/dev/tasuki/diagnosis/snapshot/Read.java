@@ -1,6 +1,12 @@
 package dev.tasuki.diagnosis.snapshot;
 
-/** One request to the API server. The namespace is empty for kinds that have none. */
+import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.diagnosis.metrics.MetricScope;
+
+/**
+ * One request to the API server, or to the source of metrics. The namespace is empty for kinds that
+ * have none.
+ */
 public sealed interface Read {
   /** By which a snapshot says that it was answered. */
   String key();
@@ -60,6 +66,20 @@ public sealed interface Read {
           + "/"
           + container
           + (previous ? "/previous-log" : "/log");
+    }
+  }
+
+  /** The series of some objects. */
+  record Metrics(MetricScope scope) implements Read {
+    public static final String KIND = "metrics";
+
+    public static boolean isOf(Unread unread) {
+      return unread.what().contains("/" + KIND);
+    }
+
+    @Override
+    public String key() {
+      return ApiObject.key(KIND, scope.namespace(), scope.isOfSinglePods() ? "pods" : "");
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.log.LogDigest;
 import dev.tasuki.diagnosis.log.LogEvent;
+import dev.tasuki.diagnosis.metrics.Series;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +17,8 @@ import java.util.stream.Collectors;
  *
  * @param logs by the {@link Read#key} of each
  * @param answered the keys of the reads that were answered in full
+ * @param unchecked what a diagnosis can do without, and could not read: metrics and kinds of custom
+ *     resources
  */
 public record Snapshot(
     Instant at,
@@ -23,8 +26,23 @@ public record Snapshot(
     List<ApiObject> objects,
     Map<String, List<LogEvent>> logs,
     List<String> answered,
-    List<Unread> unread) {
+    List<Unread> unread,
+    List<Series> series,
+    List<Unread> unchecked) {
+  /** One without metrics. */
+  public Snapshot(
+      Instant at,
+      Diagnose.Input asked,
+      List<ApiObject> objects,
+      Map<String, List<LogEvent>> logs,
+      List<String> answered,
+      List<Unread> unread) {
+    this(at, asked, objects, logs, answered, unread, List.of(), List.of());
+  }
+
   public Snapshot {
+    series = series.stream().sorted(Comparator.comparing(Series::key)).toList();
+    unchecked = unchecked.stream().distinct().sorted(Comparator.comparing(Unread::what)).toList();
     objects = objects.stream().distinct().sorted(Comparator.comparing(ApiObject::key)).toList();
     logs =
         logs.entrySet().stream()

@@ -88,6 +88,17 @@ final class ConsoleIT {
   }
 
   @Test
+  void aChangeThatIsNotVerifiedIsNoSuccessOnItsPageOrInTheHistory() {
+    Visitor hanako = console.as(HANAKO);
+    String run = ConsoleSandbox.execute(hanako, "unmeasured", "reason", "A test");
+
+    assertThat(await(hanako, runPath(run), "Nobody has looked.").html())
+        .contains("badge unverified", "changed, not verified");
+    assertThat(await(hanako, "/console/history", "Changed, not verified: 1").html())
+        .contains("badge unverified");
+  }
+
+  @Test
   void markupStaysTextAndAnOutdatedApprovalIsRefusedWithWhatChanged() {
     try (Chromium chromium = Chromium.start(Chromium.needed(), 1280, 800)) {
       Device desk = new Device(chromium.page());

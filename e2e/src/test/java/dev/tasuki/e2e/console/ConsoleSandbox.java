@@ -52,6 +52,8 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
     Path runbooks = Files.createDirectory(folder.resolve("runbooks"));
     Files.writeString(
         runbooks.resolve("by-hand.yaml"), ResourceText.of(Recovery.class, "by-hand.yaml"));
+    Files.writeString(
+        runbooks.resolve("unmeasured.yaml"), ResourceText.of(Recovery.class, "unmeasured.yaml"));
     Sandbox sandbox =
         Sandbox.prepare(
             new SandboxOptions(

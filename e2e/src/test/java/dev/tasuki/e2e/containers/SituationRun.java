@@ -83,8 +83,8 @@ final class SituationRun {
     List<String> faults = new ArrayList<>();
     String text = String.join("\n", said);
     String ending = expected.path("ends").asText("done");
-    if (!run.state().word().equals(ending)) {
-      faults.add("is " + run.state().word() + ", not " + ending);
+    if (!run.shownState().equals(ending)) {
+      faults.add("is " + run.shownState() + ", not " + ending);
     }
     for (JsonNode words : expected.path("says")) {
       if (!text.contains(words.asText())) {

@@ -27,6 +27,7 @@ public enum ShownConfiguration {
   BACKSTAGE_COMPONENT("docs/operate/systems.md", "yaml", "kind: Component"),
   WORKLOAD_ANNOTATIONS("docs/reference/logs.md", "yaml", "tasuki.dev/normal-lines"),
   ERROR_ROWS("docs/reference/logs.md", "yaml", "tasuki.dev/errors"),
+  SIGNAL_ROWS("docs/reference/metrics.md", "yaml", "tasuki.dev/signals"),
   HELM_VALUES("deploy/README.md", "yaml", "in-cluster:");
 
   private final String page;

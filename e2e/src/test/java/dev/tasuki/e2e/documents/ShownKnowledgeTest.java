@@ -47,4 +47,22 @@ final class ShownKnowledgeTest {
         .contains(true);
     assertThat(api.intends("idle")).isTrue();
   }
+
+  @Test
+  void theRowsForSignalsComeBeforeTheShippedOnes() {
+    ObjectNode rows = ShownConfiguration.SIGNAL_ROWS.tree();
+    rows.withObjectProperty("metadata").put("namespace", "shop");
+    Snapshot snapshot =
+        new Snapshot(
+            Instant.EPOCH,
+            new Diagnose.Input("shop", "", Duration.ofHours(1)),
+            List.of(new ApiObject(rows)),
+            Map.of(),
+            List.of(),
+            List.of());
+
+    assertThat(new Situation(snapshot).knowledge().signals("shop").rows())
+        .extracting(row -> row.source() + " " + row.signal().word())
+        .startsWith("gRPC requests", "gRPC errors", "gRPC latency", "Istio requests");
+  }
 }

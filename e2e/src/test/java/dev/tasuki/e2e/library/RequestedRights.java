@@ -58,6 +58,9 @@ final class RequestedRights {
           // The principal is a role.
           "iam:PutRolePolicy");
 
+  /** A diagnosis tries to list custom resources, and goes on without those that it may not. */
+  private static final Set<String> OPTIONAL = Set.of("list rollouts");
+
   private final Sandbox sandbox;
   private final RealCluster cluster;
   private final CheckedRunbook runbook;
@@ -86,7 +89,7 @@ final class RequestedRights {
   List<String> denied() {
     return Stream.concat(
             cluster.requestedRights().entrySet().stream()
-                .filter(right -> !right.getValue())
+                .filter(right -> !right.getValue() && !OPTIONAL.contains(right.getKey()))
                 .map(Map.Entry::getKey),
             requests()
                 .flatMap(

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param answers what users said, without the fields of forms
  * @param unattended true for an automatic diagnosis; otherwise absent, so that signed reports keep
  *     their digest
+ * @param verified as in {@link RunView}
  */
 public record IncidentRun(
     String id,
@@ -43,6 +44,7 @@ public record IncidentRun(
     List<RunView.Answered> answers,
     List<RunView.Evidence> evidence,
     Optional<Boolean> unattended,
+    Optional<Boolean> verified,
     @Beside Text nowText) {
   public static final String STARTING = "starting";
   public static final String GONE = "gone";
@@ -56,6 +58,49 @@ public record IncidentRun(
     answers = List.copyOf(answers);
     evidence = List.copyOf(evidence);
     nowText = Text.beside(now, nowText);
+  }
+
+  /** A run that says nothing about verification. */
+  public IncidentRun(
+      String id,
+      String runbook,
+      String title,
+      String target,
+      String mode,
+      String requester,
+      Instant started,
+      Optional<Instant> ended,
+      String state,
+      String now,
+      List<Asked> waits,
+      List<RunView.Change> changes,
+      List<RunView.Answered> answers,
+      List<RunView.Evidence> evidence,
+      Optional<Boolean> unattended,
+      Text nowText) {
+    this(
+        id,
+        runbook,
+        title,
+        target,
+        mode,
+        requester,
+        started,
+        ended,
+        state,
+        now,
+        waits,
+        changes,
+        answers,
+        evidence,
+        unattended,
+        Optional.empty(),
+        nowText);
+  }
+
+  /** As {@link RunState#shown}. */
+  public String shownState() {
+    return RunState.shown(state, verified);
   }
 
   /**
@@ -165,6 +210,7 @@ public record IncidentRun(
         List.of(),
         List.of(),
         unattended,
+        verified,
         nowText);
   }
 
@@ -189,6 +235,7 @@ public record IncidentRun(
         Optional.of(true)
             .filter(
                 _ -> StartRecord.diagnosesUnattended(run.mode(), run.requester(), run.triage())),
+        run.verified(),
         now);
   }
 

@@ -165,7 +165,7 @@ public record IncidentMetrics(
             executions,
             run ->
                 Arrays.stream(RunState.values())
-                    .anyMatch(state -> state.good() && state.word().equals(run.state()))),
+                    .anyMatch(state -> state.good() && state.word().equals(run.shownState()))),
         count(
             executions,
             run ->

@@ -152,7 +152,7 @@ public final class Wording {
 
   public String state(IncidentRun run) {
     boolean own = run.state().equals(IncidentRun.STARTING) || run.state().equals(IncidentRun.GONE);
-    return own ? text("run." + run.state()) : ofRuns.text("run." + run.state());
+    return own ? text("run." + run.state()) : ofRuns.text("run." + run.shownState());
   }
 
   /** With its id last, which commands take. */

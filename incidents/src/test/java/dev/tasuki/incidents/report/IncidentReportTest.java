@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -294,5 +295,21 @@ class IncidentReportTest {
         .contains("ben: インシデント 2 件、指揮 24 分");
     assertThat(IncidentMetrics.of(all, minute(-9), minute(0), minute(0), TOKYO).incidents())
         .isZero();
+  }
+
+  @Test
+  void aChangeThatIsNotVerifiedDoesNotCountAsASuccess() {
+    SimulatedNight night = SimulatedNight.whole();
+    night.runs.replaceAll(
+        run -> {
+          SortedMap<String, Object> json = Json.tree(run);
+          json.put("verified", false);
+          return Json.convert(json, IncidentRun.class).brief();
+        });
+
+    assertThat(
+            IncidentMetrics.of(List.of(night.view()), minute(0), minute(1), minute(20_000), TOKYO)
+                .runbooks())
+        .containsExactly(new IncidentMetrics.OfRunbook("release-rollback", 1, 1, 0, 0));
   }
 }

@@ -1,6 +1,7 @@
 package dev.tasuki.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.runs.view.RunState;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -9,6 +10,8 @@ import java.util.Optional;
  *
  * @param waitsFor absent where it does not wait
  * @param lock key of the lock that it waits for
+ * @param verified of a run that is done, whether it was measured that the harm is gone; absent if
+ *     its runbook does not say
  */
 public record RunSummary(
     String id,
@@ -21,11 +24,46 @@ public record RunSummary(
     Optional<Instant> ended,
     String now,
     Optional<WaitsFor> waitsFor,
-    Optional<String> lock) {
+    Optional<String> lock,
+    Optional<Boolean> verified) {
+  /** A run that says nothing about verification. */
+  public RunSummary(
+      String id,
+      String runbook,
+      String target,
+      String state,
+      String mode,
+      String requester,
+      Instant started,
+      Optional<Instant> ended,
+      String now,
+      Optional<WaitsFor> waitsFor,
+      Optional<String> lock) {
+    this(
+        id,
+        runbook,
+        target,
+        state,
+        mode,
+        requester,
+        started,
+        ended,
+        now,
+        waitsFor,
+        lock,
+        Optional.empty());
+  }
+
+  /** As {@link RunState#shown}. */
+  public String shownState() {
+    return RunState.shown(state, verified);
+  }
+
   /** The same with another line about what it does now. */
   public RunSummary saying(String line) {
     return new RunSummary(
-        id, runbook, target, state, mode, requester, started, ended, line, waitsFor, lock);
+        id, runbook, target, state, mode, requester, started, ended, line, waitsFor, lock,
+        verified);
   }
 
   /** What a run waits for. */

@@ -375,21 +375,33 @@ public sealed interface Step {
    *
    * @param next runbook that is proposed to users; only with {@code handed-over}
    * @param with its parameters
+   * @param verified whether it was measured that the harm is gone; only with {@code done}
    */
   record Finish(
       Head head,
       FinishOutcome outcome,
       Template message,
       Optional<Template> next,
-      SortedMap<String, Object> with)
+      SortedMap<String, Object> with,
+      Optional<Template> verified)
       implements Leaf {
     public Finish {
       with = Collections.unmodifiableSortedMap(new TreeMap<>(with));
     }
 
+    /** One that says nothing about verification. */
+    public Finish(
+        Head head,
+        FinishOutcome outcome,
+        Template message,
+        Optional<Template> next,
+        SortedMap<String, Object> with) {
+      this(head, outcome, message, next, with, Optional.empty());
+    }
+
     @Override
     public Finish copy(Head head, Cover cover) {
-      return new Finish(head, outcome, message, next, with);
+      return new Finish(head, outcome, message, next, with, verified);
     }
   }
 }

@@ -174,7 +174,8 @@ public final class Translation {
                     f.outcome(),
                     template(name + ".message", f.message()),
                     f.next(),
-                    f.with());
+                    f.with(),
+                    f.verified());
             case Step.Leaf _, Step.Composite _, Step.Block _ -> now;
           });
     }

@@ -124,7 +124,8 @@ final class TypedInputs extends Rewriting {
                       finish.with(),
                       finish.next().map(this::parameters).orElse(List.of()),
                       "finish",
-                      "with"));
+                      "with"),
+                  finish.verified());
           case Step.Leaf _, Step.Composite _ -> step;
         });
   }

@@ -60,6 +60,7 @@ public final class StepReads {
         template(finish.message());
         templates(finish.next());
         tree(finish.with());
+        templates(finish.verified());
       }
     }
   }

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 /**
  * What a test expects; what it does not name is not looked at, but for {@code debts}.
  *
+ * @param verified whether a run that is done has measured that the harm is gone
  * @param ran paths of the changes that succeeded, in order
  * @param undone paths of the steps that were undone, in order
  * @param lastly the language's {@code finally}: paths of the steps of a {@code finally} that
@@ -28,6 +29,7 @@ import java.util.SortedMap;
  */
 public record Expectations(
     Optional<Wanted<RunState>> outcome,
+    Optional<Wanted<Boolean>> verified,
     Optional<Wanted<List<String>>> ran,
     Optional<Wanted<List<String>>> undone,
     Optional<Wanted<List<String>>> lastly,

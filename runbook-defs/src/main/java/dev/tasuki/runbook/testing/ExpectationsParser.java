@@ -37,6 +37,7 @@ final class ExpectationsParser {
     Expectations expect =
         new Expectations(
             wanted("outcome", reader.word("outcome", outcomes)),
+            wanted("verified", reader.bool("verified")),
             paths(
                 "ran",
                 "a change of the body",

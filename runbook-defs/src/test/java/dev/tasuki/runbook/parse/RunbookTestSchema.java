@@ -150,6 +150,9 @@ final class RunbookTestSchema {
                     .filter(RunState::outcome)
                     .map(RunState::word)
                     .toList()),
+            "verified",
+            schema(
+                "description", "Whether it has measured that the harm is gone.", "type", "boolean"),
             "ran",
             steps("Changes that succeeded, in order."),
             "undone",

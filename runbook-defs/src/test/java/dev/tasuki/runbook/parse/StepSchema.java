@@ -241,10 +241,20 @@ final class StepSchema {
             StepKind.FINISH.meaning(),
             List.of("outcome", "message"),
             schema(
-                "outcome", word("How it ended.", Keywords.OUTCOMES.keySet()),
-                "message", text("The text that is shown."),
-                "next", text("With handed-over: the runbook that is proposed to responders."),
-                "with", schema("description", "Parameters of next.", "type", "object"))));
+                "outcome",
+                word("How it ended.", Keywords.OUTCOMES.keySet()),
+                "message",
+                text("The text that is shown."),
+                "next",
+                text("With handed-over: the runbook that is proposed to responders."),
+                "with",
+                schema("description", "Parameters of next.", "type", "object"),
+                "verified",
+                schema(
+                    "description",
+                    "With done: whether it was measured that the harm is gone.",
+                    "type",
+                    List.of("boolean", "string")))));
     Map<String, Object> probe =
         object(
             StepKey.PROBE.meaning(),

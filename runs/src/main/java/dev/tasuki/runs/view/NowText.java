@@ -52,6 +52,9 @@ public final class NowText {
   }
 
   private static String of(RunView view, Locale language, Function<Text, String> shown) {
+    if (view.unverified()) {
+      return shown.apply(view.result());
+    }
     if (!language.getLanguage().equals("ja") || view.state() == RunState.PAUSED) {
       return shown.apply(view.nowText());
     }

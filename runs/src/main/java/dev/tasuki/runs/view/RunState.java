@@ -1,6 +1,8 @@
 package dev.tasuki.runs.view;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The state of a run: what it is about, or how it ended. Also a tag: {@code state:held}. */
 public enum RunState {
@@ -21,6 +23,9 @@ public enum RunState {
   TERMINATED("terminated"),
   /** Temporal ended it at the time limit of its workflow. */
   TIMED_OUT("timed-out");
+
+  /** Shown in place of {@code done} for a change that is not verified. It is no state. */
+  public static final String UNVERIFIED = "unverified";
 
   private final String word;
 
@@ -49,5 +54,16 @@ public enum RunState {
   /** Whether the run came to an end that nobody has to look at: exit code 0. */
   public boolean good() {
     return this == DONE || this == NO_ACTION || this == HANDED_OVER;
+  }
+
+  /** The word under which the texts for a run in this state are found. */
+  public static String shown(String state, Optional<Boolean> verified) {
+    return state.equals(DONE.word) && !verified.orElse(true) ? UNVERIFIED : state;
+  }
+
+  /** Whether there are texts for this word. Whoever writes to Temporal may have made one up. */
+  public static boolean hasText(String shown) {
+    return shown.equals(UNVERIFIED)
+        || Stream.of(values()).anyMatch(state -> state.word.equals(shown));
   }
 }

@@ -120,7 +120,7 @@ public final class RunText {
   }
 
   private List<String> head(RunView view) {
-    String state = messages.text("run." + view.state().word());
+    String state = messages.text("run." + view.shownState());
     String times =
         messages.text("started", DAY_AND_CLOCK.format(view.started().atZone(style.zone())))
             + view.ended()
@@ -133,7 +133,7 @@ public final class RunText {
     lines.add(
         TerminalColour.BOLD.write(TerminalText.line(view.title()), style.color())
             + INDENT
-            + ink(view.state()).write("[" + state + "]", style.color()));
+            + ink(view).write("[" + state + "]", style.color()));
     lines.add(
         messages.text(
             "head",
@@ -182,7 +182,7 @@ public final class RunText {
         label("now"),
         new Cell(
             TerminalText.line(NowText.byTitles(view, style.language(), style.zone()), LONGEST_NOW),
-            ink(view.state())));
+            ink(view)));
     table.row(label("waiting"), Cell.of(waiting(view)));
     List<String> commands = next.of(view, yours);
     for (int i = 0; i < commands.size(); i++) {
@@ -287,11 +287,12 @@ public final class RunText {
     return (sameDay ? CLOCK : DAY_AND_CLOCK).format(at.atZone(style.zone()));
   }
 
-  private static TerminalColour ink(RunState state) {
-    return switch (state) {
+  private static TerminalColour ink(RunView view) {
+    return switch (view.state()) {
       case RUNNING, UNDOING -> TerminalColour.BUSY;
       case WAITING, PAUSED -> TerminalColour.WAITING;
-      case DONE, NO_ACTION, HANDED_OVER -> TerminalColour.GOOD;
+      case DONE, NO_ACTION, HANDED_OVER ->
+          view.unverified() ? TerminalColour.WAITING : TerminalColour.GOOD;
       case HELD, REFUSED, FAILED, DENIED, ABORTED, TERMINATED, TIMED_OUT -> TerminalColour.BAD;
     };
   }

@@ -37,6 +37,8 @@ import java.util.regex.Pattern;
  * @param triage present for a diagnosis that the triage of an incident has started
  * @param agent the AI agent that started it, and wrote its reason
  * @param drill whether it is practice
+ * @param verified of a run that is done, whether it was measured that the harm is gone; absent if
+ *     its runbook does not say
  */
 public record RunView(
     String id,
@@ -70,6 +72,7 @@ public record RunView(
     Optional<Triage> triage,
     Optional<String> agent,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean drill,
+    Optional<Boolean> verified,
     @Beside Text wrongText,
     @Beside Text nowText,
     @Beside List<Text> noteTexts) {
@@ -92,6 +95,90 @@ public record RunView(
     wrongText = EarlierViews.wrong(Text.beside(wrong, wrongText));
     nowText = EarlierViews.now(state, Text.beside(now, nowText));
     noteTexts = Text.beside(notes, noteTexts).stream().map(EarlierViews::note).toList();
+  }
+
+  /** A run that says nothing about verification. */
+  public RunView(
+      String id,
+      String firstRunId,
+      String runbook,
+      String title,
+      String definitionDigest,
+      Target target,
+      Person requester,
+      Mode mode,
+      String reason,
+      SortedMap<String, Object> parameters,
+      Optional<AlertOrigin> alert,
+      Instant started,
+      Optional<Instant> ended,
+      RunState state,
+      String wrong,
+      List<Change> changes,
+      String now,
+      List<Question> questions,
+      List<Held> held,
+      List<StepView> steps,
+      List<String> notes,
+      List<Form> forms,
+      List<Lock> locks,
+      List<Evidence> evidence,
+      List<Proposal> proposals,
+      SortedMap<String, Object> outputs,
+      Optional<String> bundle,
+      List<Answered> answers,
+      Optional<Triage> triage,
+      Optional<String> agent,
+      boolean drill,
+      Text wrongText,
+      Text nowText,
+      List<Text> noteTexts) {
+    this(
+        id,
+        firstRunId,
+        runbook,
+        title,
+        definitionDigest,
+        target,
+        requester,
+        mode,
+        reason,
+        parameters,
+        alert,
+        started,
+        ended,
+        state,
+        wrong,
+        changes,
+        now,
+        questions,
+        held,
+        steps,
+        notes,
+        forms,
+        locks,
+        evidence,
+        proposals,
+        outputs,
+        bundle,
+        answers,
+        triage,
+        agent,
+        drill,
+        Optional.empty(),
+        wrongText,
+        nowText,
+        noteTexts);
+  }
+
+  /** Whether it is done without proof that the harm is gone, which is not shown as success. */
+  public boolean unverified() {
+    return shownState().equals(RunState.UNVERIFIED);
+  }
+
+  /** As {@link RunState#shown}. */
+  public String shownState() {
+    return RunState.shown(state.word(), verified);
   }
 
   /** How it ended, without its state in front; while it is open, what it is doing. */
@@ -153,6 +240,7 @@ public record RunView(
         triage,
         agent,
         drill,
+        verified,
         wrongText,
         now,
         notes);

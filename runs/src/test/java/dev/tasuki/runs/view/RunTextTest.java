@@ -299,4 +299,18 @@ class RunTextTest {
   private static String golden(String name) {
     return ResourceText.of(RunTextTest.class, name);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"en|[changed, not verified]", "ja|[変更済み・効果未確認]"})
+  void aChangeThatIsNotVerifiedIsNotShownAsSuccess(String language, String state) {
+    SortedMap<String, Object> json = Json.tree(stopped(RunState.DONE, "done: It runs."));
+    json.put("verified", false);
+    RunText text = new RunText(new RunText.Style(Locale.of(language), true, ZoneOffset.UTC));
+
+    assertThat(text.render(Json.convert(json, RunView.class), List.of(), NOW))
+        .contains(TerminalColour.WAITING.write(state, true))
+        .doesNotContain("done: ", "完了: ");
+  }
 }

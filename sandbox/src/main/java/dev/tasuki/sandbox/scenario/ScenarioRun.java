@@ -248,7 +248,7 @@ final class ScenarioRun {
   }
 
   private void checkEnd(RunView run) {
-    check("done", run.state().word().equals(scenario.outcome().orElse("done")), run.state().word());
+    check("done", run.shownState().equals(scenario.outcome().orElse("done")), run.shownState());
     check("interrupted", killedAt.length() > 1, killedAt);
     var _ =
         Await.until(

@@ -118,7 +118,7 @@ public final class ScenarioSandbox implements AutoCloseable {
   }
 
   /** Changes every configuration from now on. Running applications reload what they can. */
-  void adjust(UnaryOperator<ObjectNode> change) throws IOException {
+  public void adjust(UnaryOperator<ObjectNode> change) throws IOException {
     adjusted = change;
     String wanted = configuration(ofScenario);
     if (!wanted.equals(running)) {

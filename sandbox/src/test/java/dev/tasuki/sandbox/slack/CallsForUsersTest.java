@@ -348,4 +348,16 @@ class CallsForUsersTest {
       }
     }
   }
+
+  @Test
+  void aChangeThatIsNotVerifiedIsNotAnnouncedAsDone() throws Exception {
+    SortedMap<String, Object> json = Json.tree(Views.running(now, "ill"));
+    json.put("state", "done");
+    json.put("verified", false);
+    try (SlackFixture fixture = new SlackFixture()) {
+      fixture.announce(Json.convert(json, RunView.class), new TreeMap<>());
+
+      assertThat(fixture.slack.messages().toString()).contains("changed, not verified");
+    }
+  }
 }

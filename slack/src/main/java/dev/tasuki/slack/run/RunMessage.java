@@ -85,10 +85,10 @@ public final class RunMessage {
     String title =
         messages.text(
             "run.title",
-            symbol(view.state()),
+            view.unverified() ? "○" : symbol(view.state()),
             ShortText.of(view.title(), 80),
             view.target().name(),
-            messages.text("state." + view.state().word()));
+            messages.text("state." + view.shownState()));
     return view.mode() == Mode.EXECUTE
         ? title
         : messages.text("run.title." + view.mode().word(), title);
@@ -100,7 +100,7 @@ public final class RunMessage {
     if (!view.wrong().isEmpty() && !inResult) {
       lines.add(
           messages.text(
-              view.state() == RunState.DONE && view.mode() == Mode.EXECUTE
+              view.state() == RunState.DONE && view.mode() == Mode.EXECUTE && !view.unverified()
                   ? "run.was-wrong"
                   : "run.wrong",
               said(view.wrongText(), LONGEST_LINE)));

@@ -33,6 +33,7 @@ final class ObservedAnswers {
   record Run(
       String run,
       String state,
+      Optional<Boolean> verified,
       boolean joined,
       Optional<String> waitsFor,
       List<String> approvedBy,
@@ -47,6 +48,7 @@ final class ObservedAnswers {
       return new Run(
           view.id(),
           view.state().word(),
+          view.verified(),
           joined,
           awaited(view),
           view.changes().stream().flatMap(it -> it.approvedBy().stream()).distinct().toList(),

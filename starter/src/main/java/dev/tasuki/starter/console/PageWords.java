@@ -87,9 +87,7 @@ public final class PageWords {
     if (word.equals(IncidentRun.STARTING) || word.equals(IncidentRun.GONE)) {
       return text("state." + word);
     }
-    return Stream.of(RunState.values()).anyMatch(state -> state.word().equals(word))
-        ? ofRuns("run." + word)
-        : word;
+    return RunState.hasText(word) ? ofRuns("run." + word) : word;
   }
 
   public String mode(String word) {

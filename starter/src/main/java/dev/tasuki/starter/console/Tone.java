@@ -14,6 +14,7 @@ public enum Tone {
   WAITING("clock"),
   BAD("cross"),
   HELD("alert"),
+  UNVERIFIED("alert"),
   IDLE("circle"),
   SKIPPED("skip");
 
@@ -32,7 +33,11 @@ public enum Tone {
     return name().toLowerCase(Locale.ROOT);
   }
 
+  /** For a word of {@link RunState#shown}. */
   public static Tone ofRun(String word) {
+    if (word.equals(RunState.UNVERIFIED)) {
+      return UNVERIFIED;
+    }
     return Stream.of(RunState.values())
         .filter(state -> state.word().equals(word))
         .findFirst()

@@ -803,6 +803,7 @@ components:
         now: { type: string }
         waitsFor: { type: string, enum: [people, lock, other], description: "Omitted if the run is not waiting." }
         lock: { type: string, description: "Key of the lock that it waits for." }
+        verified: { type: boolean, description: "Of a run that is done: whether it was measured that the harm is gone. False means changed, not verified. Omitted if the runbook does not say." }
     StartRequest:
       type: object
       additionalProperties: false
@@ -962,6 +963,7 @@ components:
         noteTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
         agent: { type: string }
         drill: { type: boolean, description: "Present, and true, for a run that belongs to a drill." }
+        verified: { type: boolean, description: "Of a run that is done: whether it was measured that the harm is gone. False means changed, not verified. Omitted if the runbook does not say." }
     RunChange:
       type: object
       required: [path, action, what, certain, undo, approvedBy, at]
@@ -1178,6 +1180,7 @@ components:
         state: { type: string, description: "That of a run, starting, or gone." }
         now: { type: string }
         unattended: { type: boolean, description: "True for a diagnosis that a triage, an alert or a schedule has started." }
+        verified: { type: boolean, description: "Of a run that is done: whether it was measured that the harm is gone. False means changed, not verified. Omitted if the runbook does not say." }
         waits: { type: array, items: { type: object } }
         changes: { type: array, items: { $ref: "#/components/schemas/RunChange" } }
         answers: { type: array, items: { type: object } }

@@ -1,7 +1,7 @@
 package dev.tasuki.worker.diagnosis;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.tasuki.activities.kubernetes.diagnosis.ClusterSurvey;
+import dev.tasuki.activities.diagnosis.ClusterSurvey;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.diagnosis.Diagnoser;
 import dev.tasuki.diagnosis.snapshot.Snapshot;

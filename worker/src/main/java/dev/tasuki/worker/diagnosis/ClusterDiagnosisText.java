@@ -1,8 +1,11 @@
 package dev.tasuki.worker.diagnosis;
 
-import dev.tasuki.activities.kubernetes.diagnosis.ClusterSurvey;
+import dev.tasuki.activities.diagnosis.ClusterSurvey;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.diagnosis.metrics.Signal;
+import dev.tasuki.diagnosis.snapshot.Read;
 import dev.tasuki.runs.view.TerminalText;
 import dev.tasuki.values.message.Messages;
 import java.util.List;
@@ -59,6 +62,19 @@ final class ClusterDiagnosisText {
     }
     if (!found.unread().isEmpty()) {
       line(1, "- " + texts.text("unread.failed", few(found.unread())));
+    }
+    List<String> unchecked =
+        found.namespaces().stream()
+            .flatMap(one -> one.diagnosis().unchecked().stream())
+            .filter(Read.Metrics::isOf)
+            .map(Unread::what)
+            .toList();
+    if (!unchecked.isEmpty()) {
+      line(1, "- " + texts.text("unread.failed", few(unchecked)));
+    }
+    if (found.namespaces().stream()
+        .allMatch(one -> one.diagnosis().missingSignals().contains(Signal.CPU.word()))) {
+      line(1, "- " + texts.text("metrics.none"));
     }
     line(1, "- " + texts.text("unchecked.always"));
     return text.toString();

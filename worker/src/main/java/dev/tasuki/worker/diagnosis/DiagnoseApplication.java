@@ -4,16 +4,18 @@ import static dev.tasuki.worker.diagnosis.DiagnoseFailure.NOT_READ;
 import static dev.tasuki.worker.diagnosis.DiagnoseFailure.WRONG_INPUT;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.tasuki.activities.diagnosis.ClusterSurvey;
+import dev.tasuki.activities.diagnosis.Gatherer;
+import dev.tasuki.activities.diagnosis.metrics.MetricSources;
 import dev.tasuki.activities.kubernetes.access.KubernetesFailures;
 import dev.tasuki.activities.kubernetes.access.UserKubeconfig;
-import dev.tasuki.activities.kubernetes.diagnosis.ClusterSurvey;
-import dev.tasuki.activities.kubernetes.diagnosis.Gatherer;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.configuration.installation.DiagnoseRequest;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.diagnosis.Diagnoser;
 import dev.tasuki.diagnosis.errors.ErrorTable;
+import dev.tasuki.diagnosis.metrics.MetricTable;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.problem.RunbookException;
@@ -79,8 +81,9 @@ public final class DiagnoseApplication {
 
   public static void main(String[] arguments) {
     System.setProperty("logback.configurationFile", "dev/tasuki/protocol/doctor/logback.xml");
-    // The table is read while the client connects.
+    // The tables are read while the client connects.
     Thread.ofPlatform().daemon().start(ErrorTable::shipped);
+    Thread.ofPlatform().daemon().start(MetricTable::shipped);
     System.exit(
         new DiagnoseApplication(
                 System.getenv(),
@@ -128,7 +131,7 @@ public final class DiagnoseApplication {
         gather(
             kubeconfig,
             new Diagnose.Input(request.namespace().get(), request.of(), RECENT),
-            request.json());
+            request);
     if (file.isPresent()) {
       file.get().write(snapshot);
       err.println(texts.text("snapshot.written", file.get().file()));
@@ -143,7 +146,7 @@ public final class DiagnoseApplication {
         read(
             kubeconfig,
             "",
-            request.json(),
+            request,
             (client, gatherer) -> {
               Instant end = Instant.now().plus(FOR_ALL);
               ClusterSurvey survey = ClusterSurvey.of(client, InstantSource.system());
@@ -164,11 +167,12 @@ public final class DiagnoseApplication {
     return found.unread().isEmpty() ? NO_CAUSE : NOT_READ;
   }
 
-  private Snapshot gather(UserKubeconfig kubeconfig, Diagnose.Input input, boolean json) {
+  private Snapshot gather(
+      UserKubeconfig kubeconfig, Diagnose.Input input, DiagnoseRequest request) {
     return read(
         kubeconfig,
         input.namespace(),
-        json,
+        request,
         (_, gatherer) -> gatherer.gather(input, LoadAwareDeadline.after(forTimeouts)));
   }
 
@@ -180,15 +184,19 @@ public final class DiagnoseApplication {
   private <T> T read(
       UserKubeconfig kubeconfig,
       String namespace,
-      boolean json,
+      DiagnoseRequest request,
       BiFunction<KubernetesClient, Gatherer, T> reads) {
     try (KubernetesClient client = kubeconfig.connect()) {
-      Gatherer gatherer = new Gatherer(client, InstantSource.system());
+      Gatherer gatherer =
+          new Gatherer(
+              client,
+              InstantSource.system(),
+              MetricSources.named(request.prometheus(), request.labels(), client, environment));
       try (ProgressLines _ =
           new ProgressLines(
               seconds -> {
                 // A program that reads the JSON may have merged both streams.
-                if (!json) {
+                if (!request.json()) {
                   err.println(
                       "tasuki: "
                           + texts.text(

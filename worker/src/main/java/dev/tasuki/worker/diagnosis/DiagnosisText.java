@@ -6,6 +6,8 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.diagnosis.metrics.Series;
+import dev.tasuki.diagnosis.snapshot.Read;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.runs.view.TerminalText;
 import dev.tasuki.values.message.Messages;
@@ -78,11 +80,20 @@ final class DiagnosisText {
     text.append('\n');
     list(0, "changes", found.changes().stream().map(this::change).toList());
     line(0, texts.text("checked", snapshot.objects().size(), snapshot.logs().size()));
+    if (!snapshot.series().isEmpty()) {
+      line(
+          1,
+          texts.text(
+              "series",
+              snapshot.series().size(),
+              few(snapshot.series().stream().map(Series::source).distinct().toList())));
+    }
     if (!found.checked().isEmpty()) {
       line(1, texts.text("path", few(found.checked())));
     }
     line(0, texts.text("unchecked"));
     unread();
+    missingSignals(found.missingSignals());
     line(1, "- " + texts.text("unchecked.always"));
     return text.toString();
   }
@@ -145,9 +156,26 @@ final class DiagnosisText {
     return value.isEmpty() ? texts.text("change.no-value") : value;
   }
 
+  private void missingSignals(List<String> signals) {
+    if (snapshot.series().isEmpty()) {
+      line(
+          1,
+          "- "
+              + texts.text(
+                  snapshot.unchecked().stream().anyMatch(Read.Metrics::isOf)
+                      ? "metrics.unread"
+                      : "metrics.none"));
+    } else if (!signals.isEmpty()) {
+      line(1, "- " + texts.text("metrics.missing", String.join(", ", signals)));
+    }
+  }
+
   private void unread() {
     for (Unread.Why why : Unread.Why.values()) {
-      List<Unread> these = snapshot.unread().stream().filter(one -> one.why() == why).toList();
+      List<Unread> these =
+          Stream.concat(snapshot.unread().stream(), snapshot.unchecked().stream())
+              .filter(one -> one.why() == why)
+              .toList();
       if (!these.isEmpty()) {
         String key = "unread." + why.name().toLowerCase(Locale.ROOT);
         line(1, "- " + texts.text(key, few(these.stream().map(Unread::what).toList())));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.tasuki.activities.kubernetes.diagnosis.ClusterSurvey;
+import dev.tasuki.activities.diagnosis.ClusterSurvey;
 import dev.tasuki.configuration.installation.DiagnoseRequest;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.values.json.Json;
@@ -28,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -51,6 +52,7 @@ final class DiagnoseApplicationTest {
   private final Set<String> unansweredOnce = ConcurrentHashMap.newKeySet();
   private Duration forTimeouts = Duration.ofMinutes(1);
   private volatile List<String> pods = List.of();
+  private volatile String usage = "";
   private Path folder;
   private HttpServer server;
 
@@ -214,11 +216,14 @@ final class DiagnoseApplicationTest {
     }
     String query = String.valueOf(exchange.getRequestURI().getQuery());
     String items =
-        path.endsWith("/pods")
-            ? pods.stream()
-                .filter(pod -> !query.contains("phase!=Succeeded") || !pod.contains("Succeeded"))
-                .collect(Collectors.joining(","))
-            : "";
+        path.contains("metrics.k8s.io")
+            ? usage
+            : path.endsWith("/pods")
+                ? pods.stream()
+                    .filter(
+                        pod -> !query.contains("phase!=Succeeded") || !pod.contains("Succeeded"))
+                    .collect(Collectors.joining(","))
+                : "";
     String body =
         code != 200
             ? "{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"code\": %d}".formatted(code)
@@ -290,7 +295,9 @@ final class DiagnoseApplicationTest {
                     Optional.empty(),
                     json,
                     List.of(),
-                    false));
+                    false,
+                    Optional.empty(),
+                    new TreeMap<>()));
     return new Result(code, out.toString(), err.toString());
   }
 
@@ -384,5 +391,42 @@ final class DiagnoseApplicationTest {
 
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.out()).contains("Pod/waits").doesNotContain("too many");
+  }
+
+  @Test
+  void withoutAPrometheusTheMetricsApiShowsAContainerAtItsLimit() throws IOException {
+    kubeconfig("{token: right}");
+    pods =
+        List.of(
+            """
+   {"metadata":{"namespace":"shop","name":"api"},"spec":{"containers":[{"name":"main","resources":{"limits":{"cpu":"200m"}}}]},
+    "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]}}""");
+    assertThat(diagnose("shop").out())
+        .contains("metrics, since no series were found")
+        .doesNotContain("Leads");
+
+    usage =
+        """
+   {"metadata":{"namespace":"shop","name":"api"},"containers":[{"name":"main","usage":{"cpu":"198000000n","memory":"20Mi"}}]}""";
+    Result result = diagnose("shop");
+
+    assertThat(result.code()).isZero();
+    assertThat(result.out())
+        .containsSubsequence(
+            "Leads",
+            "is 198m, and its limit is 200m",
+            "from metrics API",
+            "have no series: requests, errors, latency");
+  }
+
+  @Test
+  void aKindOfCustomResourceThatMayNotBeListedIsNamedAndIsNoFailure() throws IOException {
+    kubeconfig("{token: right}");
+    denied = "/httproutes";
+
+    Result result = diagnose("shop");
+
+    assertThat(result.code()).isZero();
+    assertThat(result.out()).contains("access denied: HTTPRoute.gateway.networking.k8s.io");
   }
 }

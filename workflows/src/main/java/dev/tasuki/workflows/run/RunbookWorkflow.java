@@ -262,7 +262,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     lines.keep(fine.interpreter()::runs);
     RunExcerpt excerpt = fine.interpreter().excerpt();
     journal.shown(excerpt.view());
-    state.show(excerpt.view().state(), fine.interpreter().memory());
+    state.show(excerpt.view(), fine.interpreter().memory());
     waiting.changed(excerpt.view());
     RunExcerpt page = excerpt.of(lines.over(excerpt.view()));
     if (!shown.equals(Optional.of(page))) {

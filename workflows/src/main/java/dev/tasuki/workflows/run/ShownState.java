@@ -5,9 +5,12 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
 import dev.tasuki.workflows.run.memo.RunMemo;
 import io.temporal.workflow.Workflow;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Keeps up to date what Temporal says of a run's state to who does not ask the run itself. */
@@ -32,7 +35,8 @@ final class ShownState {
     return told ? RunState.RUNNING.word() : "";
   }
 
-  void show(RunState state, RunMemory memory) {
+  void show(RunView view, RunMemory memory) {
+    RunState state = view.state();
     if (shown.equals(state.word())) {
       return;
     }
@@ -40,10 +44,14 @@ final class ShownState {
     if (tags.isEmpty()) {
       Workflow.upsertTypedSearchAttributes(RunAttributes.RUN_STATE.valueSet(state.word()));
     } else if (tags.get().searchable()) {
-      Workflow.upsertTypedSearchAttributes(
-          RunTags.KEY.valueSet(tags.get().following(memory).in(state)));
+      List<String> all = new ArrayList<>(tags.get().following(memory).in(state));
+      view.verified().ifPresent(it -> all.add(RunTags.tag(RunMemo.VERIFIED, it.toString())));
+      Workflow.upsertTypedSearchAttributes(RunTags.KEY.valueSet(all));
     } else {
-      Workflow.upsertMemo(Collections.singletonMap(RunMemo.STATE, state.word()));
+      SortedMap<String, Object> memo = new TreeMap<>();
+      memo.put(RunMemo.STATE, state.word());
+      view.verified().ifPresent(it -> memo.put(RunMemo.VERIFIED, it.toString()));
+      Workflow.upsertMemo(memo);
     }
   }
 

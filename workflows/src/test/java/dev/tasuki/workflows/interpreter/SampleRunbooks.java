@@ -212,4 +212,14 @@ public final class SampleRunbooks {
   public static Step.Head head(String id, OnFailure then) {
     return Step.Head.of(id, then);
   }
+
+  public static Step.Finish done(String verified) {
+    return new Step.Finish(
+        head("end", OnFailure.HOLD),
+        FinishOutcome.DONE,
+        new Template("so be it"),
+        Optional.empty(),
+        new TreeMap<>(),
+        Optional.of(new Template(verified)));
+  }
 }

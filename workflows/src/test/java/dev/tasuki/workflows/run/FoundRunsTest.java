@@ -69,6 +69,15 @@ final class FoundRunsTest extends OnTestServer {
   }
 
   @Test
+  void aChangeThatIsNotVerifiedSaysSoInItsTags() throws Exception {
+    WorkflowStub run = start(SampleRunbooks.of(SampleRunbooks.done("false")), ID, false);
+
+    assertThat(run.getResult(RunOutcome.class).outcome()).isEqualTo(RunState.DONE);
+    assertThat(found(run).get(RunTags.KEY)).contains("state:done", "verified:false");
+    replays(ID);
+  }
+
+  @Test
   void tagsStayWithinWhatTemporalTakes() {
     StartRecord start = record(GATED, ID);
     String longest = "長".repeat(300);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.tasuki.activities.kubernetes.diagnosis.Gatherer;
+import dev.tasuki.activities.diagnosis.Gatherer;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.snapshot.ApiFields;

@@ -4,16 +4,30 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.tasuki.activities.diagnosis.metrics.MetricSource;
+import dev.tasuki.activities.diagnosis.metrics.MetricSources;
 import dev.tasuki.catalogue.alert.QueryDatadog;
 import dev.tasuki.catalogue.alert.QueryPrometheus;
+import dev.tasuki.diagnosis.metrics.MetricScope;
+import dev.tasuki.diagnosis.metrics.MetricTable;
+import dev.tasuki.diagnosis.metrics.Series;
+import dev.tasuki.diagnosis.metrics.Signal;
+import dev.tasuki.diagnosis.snapshot.Read;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
 import dev.tasuki.values.json.Json;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.net.URLDecoder;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -101,5 +115,50 @@ final class HostedMetricsTest {
 
   private QueryPrometheus.Output datadog(String query) {
     return on.act(QueryDatadog.CONTRACT, new QueryDatadog.Input(query, Duration.ofMinutes(5), ""));
+  }
+
+  /** The answer has the shape of Datadog's API reference. */
+  @Test
+  void aDiagnosisReadsDatadogsKubernetesMetricsWithOneQuery() {
+    on.configure("metrics: { kind: prometheus", "metrics: { kind: alertmanager");
+    on.configure("kind: datadog", "kind: datadog, labels: { kube_cluster_name: prod-a }");
+    on.answer(
+        _ -> true,
+        200,
+        """
+   {'status':'ok','series':[
+     {'query_index':0,'pointlist':[[1000000.0,250000000.0],[1020000.0,null]],
+      'tag_set':['kube_deployment:N/A','kube_stateful_set:db','kube_daemon_set:N/A','kube_container_name:main']},
+     {'query_index':0,'pointlist':[[1000000.0,1.0]],'tag_set':['kube_deployment:other','kube_container_name:main']}]}
+   """);
+    MetricScope scope =
+        new MetricScope("shop", List.of("StatefulSet/db"), new TreeMap<>(), List.of());
+
+    MetricSource.Found found;
+    try (KubernetesClient unused =
+        new KubernetesClientBuilder()
+            .withConfig(
+                new ConfigBuilder(Config.empty()).withMasterUrl("http://127.0.0.1:1").build())
+            .build()) {
+      found =
+          MetricSources.configured(on.apis(), on.attempt, unused)
+              .read(new Read.Metrics(scope), MetricTable.shipped(), Instant.now());
+    }
+
+    assertThat(found.series())
+        .containsExactly(
+            new Series(
+                Signal.CPU,
+                "Datadog",
+                "shop",
+                "StatefulSet/db",
+                "main",
+                0,
+                List.of(1000L),
+                List.of(0.25)));
+    assertThat(on.played.requests()).hasSize(1);
+    assertThat(URLDecoder.decode(on.played.requests().getLast().query(), UTF_8))
+        .contains(
+            "max:kubernetes.cpu.usage.total{kube_cluster_name:prod-a,kube_namespace:shop} by {");
   }
 }

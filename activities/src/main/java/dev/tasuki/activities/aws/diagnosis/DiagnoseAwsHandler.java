@@ -11,8 +11,8 @@ import dev.tasuki.values.message.Text;
 import java.time.InstantSource;
 
 /**
- * Asks Health and CloudTrail, and applies the rules. An error that one of them answers with is
- * named in the finding; if AWS cannot be reached at all, the step fails.
+ * Asks Health, CloudTrail and CloudWatch, and applies the rules. An error that one of them answers
+ * with is named in the finding; if AWS cannot be reached at all, the step fails.
  */
 public record DiagnoseAwsHandler(AwsCalls aws, InstantSource clock)
     implements ReadingHandler<DiagnoseAws.Input, DiagnoseAws.Output> {
@@ -22,9 +22,18 @@ public record DiagnoseAwsHandler(AwsCalls aws, InstantSource clock)
     HealthLookups health = new HealthLookups(aws, attempt);
     health.ask(input.resources());
     input.resources().forEach(trail::ask);
+    CloudWatchLookups metrics = new CloudWatchLookups(aws, attempt, clock.instant());
+    metrics.ask(input.resources());
     return AwsRules.judge(
         input.resources(),
-        new AwsFacts(trail.changes(), health.events(), trail.gaps(), health.gaps()));
+        new AwsFacts(
+            trail.changes(),
+            health.events(),
+            trail.gaps(),
+            health.gaps(),
+            metrics.series(),
+            metrics.gaps()),
+        clock.instant());
   }
 
   static Text refusal(String service, AwsError e) {

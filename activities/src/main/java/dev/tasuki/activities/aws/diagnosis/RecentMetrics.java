@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -91,6 +92,15 @@ final class RecentMetrics {
   /** The latest value; absent if the metric has none in the last 15 minutes. */
   Optional<Double> now(Metric metric) {
     return since(metric, FRESH).max(Comparator.comparing(Point::at)).map(Point::value);
+  }
+
+  /** By the second since the epoch. */
+  SortedMap<Long, Double> all(Metric metric) {
+    SortedMap<Long, Double> all = new TreeMap<>();
+    points
+        .getOrDefault(metric, List.of())
+        .forEach(point -> all.put(point.at().getEpochSecond(), point.value()));
+    return all;
   }
 
   /** The latest value that is at least this old. */

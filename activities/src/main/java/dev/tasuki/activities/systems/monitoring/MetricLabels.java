@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Labels of alerts and series, on their way to a system and back. */
-final class MetricLabels {
+public final class MetricLabels {
   private static final int MOST = 50;
   private static final int LONGEST = 512;
 
   private MetricLabels() {}
 
   /** Each as {@code name="value"}, which PromQL and Alertmanager read alike. */
-  static List<String> matchers(Map<String, String> labels) {
+  public static List<String> matchers(Map<String, String> labels) {
     return labels.entrySet().stream()
         .map(label -> matcher(label.getKey(), label.getValue()))
         .toList();

@@ -2,6 +2,7 @@ package dev.tasuki.activities.aws.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activities.aws.QueuedAws;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
@@ -12,6 +13,8 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Through the real SDK, with answers in the shapes of the API references. */
 class DiagnoseAwsHandlerTest {
@@ -67,7 +70,7 @@ class DiagnoseAwsHandlerTest {
     assertThat(found.finding().en())
         .containsSubsequence("taro called RebootDBInstance on orders", "by time only", "reports")
         .doesNotContain("AddTags", "DeleteDB", "StopDB");
-    assertThat(aws.asked()).hasSize(2);
+    assertThat(aws.asked()).filteredOn(one -> !one.contains("GetMetricData")).hasSize(2);
   }
 
   @Test
@@ -81,7 +84,11 @@ class DiagnoseAwsHandlerTest {
     assertThat(found.complete()).isFalse();
     assertThat(found.finding().en()).contains("not read to its end").doesNotContain("no recent");
     assertThat(Duration.between(began, attempt.instant()))
-        .isEqualTo(Duration.ofMillis(500).multipliedBy(aws.asked().size() - 2L));
+        .isEqualTo(
+            Duration.ofMillis(500)
+                .multipliedBy(
+                    aws.asked().stream().filter(one -> !one.contains("GetMetricData")).count()
+                        - 2));
   }
 
   @Test
@@ -113,5 +120,37 @@ class DiagnoseAwsHandlerTest {
     assertThat(read(database("orders", "refused")).causes()).isEmpty();
     aws.then(200, issue("PUBLIC", "eu-west-1")).then(200, NONE);
     assertThat(read(database("orders", "refused")).causes()).containsExactly("orders");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"95,refused,true", "22,refused,false", "95,'',false"})
+  void aMetricThatHasRisenIsACauseWhereErrorsPoint(int lately, String error, boolean cause) {
+    StringBuilder times = new StringBuilder();
+    StringBuilder values = new StringBuilder();
+    for (int ago = 2; ago < 60; ago++) {
+      times.append("<member>%s</member>".formatted(attempt.instant().minusSeconds(60L * ago)));
+      values.append("<member>%d</member>".formatted((ago < 10 ? lately : 15) + ago % 4));
+    }
+    aws.then(200, NONE)
+        .then(200, NONE)
+        .then(
+            200,
+            "<R><GetMetricDataResult><MetricDataResults><member><Id>mCPUUtilization_orders</Id><StatusCode>Complete</StatusCode><Timestamps>%s</Timestamps><Values>%s</Values></member></MetricDataResults></GetMetricDataResult></R>"
+                .formatted(times, values));
+
+    DiagnoseAws.Output found = read(database("orders", error));
+
+    assertThat(found.causes()).hasSize(cause ? 1 : 0);
+    assertThat(found.finding().en().contains("CPUUtilization of orders rose from 17% to 97%"))
+        .as(found.finding().en())
+        .isEqualTo(lately > 90);
+  }
+
+  @Test
+  void aCloudWatchThatGivesNoAnswerIsNamedAndFailsNothing() {
+    aws.then(200, NONE).then(200, NONE).then(HttpExchange::close);
+
+    assertThat(read(database("orders", "refused")).finding().en())
+        .contains("CloudWatch could not be checked");
   }
 }

@@ -164,6 +164,24 @@ public enum CauseKind {
   CONFIGURATION,
   @JsonProperty("program")
   PROGRAM,
+  @JsonProperty("cpu-throttled")
+  CPU_THROTTLED,
+  @JsonProperty("traffic")
+  TRAFFIC,
+  @JsonProperty("slow")
+  SLOW,
+  @JsonProperty("noisy-neighbour")
+  NOISY_NEIGHBOUR,
+  @JsonProperty("node-slow")
+  NODE_SLOW,
+  @JsonProperty("zone-slow")
+  ZONE_SLOW,
+  @JsonProperty("memory-leak")
+  MEMORY_LEAK,
+  @JsonProperty("volume-filling")
+  VOLUME_FILLING,
+  @JsonProperty("database")
+  DATABASE,
   @JsonProperty("dependency")
   DEPENDENCY,
   @JsonProperty("errors")

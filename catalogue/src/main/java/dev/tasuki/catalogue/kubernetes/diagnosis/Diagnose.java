@@ -2,6 +2,7 @@ package dev.tasuki.catalogue.kubernetes.diagnosis;
 
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
+import dev.tasuki.catalogue.ContractBuilder;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
@@ -12,44 +13,50 @@ import java.util.List;
 /** {@code kubernetes.diagnose}: at most three causes of a failure, each with a proposed fix. */
 public final class Diagnose {
   public static final ActionContract<Input, Output> CONTRACT =
-      ActionContract.read("kubernetes.diagnose", Input.class, Output.class)
+      gathering(ActionContract.read("kubernetes.diagnose", Input.class, Output.class))
           .summary(
-              "Follows a failure through pods, Services, configuration and logs, names its cause and proposes a fix.")
-          .onCluster()
-          .rbac("", "configmaps", "get", "list")
-          .rbac("", "events", "list")
-          .rbac("", "limitranges", "list")
-          .rbac("", "namespaces", "get")
-          .rbac("", "nodes", "get", "list")
-          .rbac("", "persistentvolumeclaims", "list")
-          .rbac("", "persistentvolumes", "get", "list")
-          .rbac("", "pods", "list")
-          .rbac("", "pods/log", "get")
-          .rbac("", "resourcequotas", "list")
-          .rbac("", "services", "get", "list")
-          .rbac("admissionregistration.k8s.io", "mutatingwebhookconfigurations", "list")
-          .rbac("admissionregistration.k8s.io", "validatingwebhookconfigurations", "list")
-          .rbac("apps", "controllerrevisions", "list")
-          .rbac("apps", "daemonsets", "list")
-          .rbac("apps", "deployments", "get", "list")
-          .rbac("apps", "replicasets", "list")
-          .rbac("apps", "statefulsets", "list")
-          .rbac("autoscaling", "horizontalpodautoscalers", "list")
-          .rbac("batch", "jobs", "list")
-          .rbac("batch", "cronjobs", "list")
-          .rbac("discovery.k8s.io", "endpointslices", "list")
-          .rbac("gateway.networking.k8s.io", "httproutes", "list")
-          .rbac("networking.istio.io", "virtualservices", "list")
-          .rbac("networking.k8s.io", "ingresses", "list")
-          .rbac("networking.k8s.io", "networkpolicies", "list")
-          .rbac("policy", "poddisruptionbudgets", "list")
-          .rbac("rbac.authorization.k8s.io", "rolebindings", "list")
-          .rbac("rbac.authorization.k8s.io", "roles", "list")
-          .rbac("storage.k8s.io", "storageclasses", "list")
+              "Follows a failure through pods, Services, configuration, logs and metrics, names its cause and proposes a fix.")
           .manual("kubectl get pods,services,endpointslices,events --namespace=${input.namespace}")
           .build();
 
   private Diagnose() {}
+
+  /** With the rights that it takes to gather a snapshot. */
+  static <I extends Record, O> ContractBuilder<I, O> gathering(ContractBuilder<I, O> action) {
+    return action
+        .onCluster()
+        .rbac("", "configmaps", "get", "list")
+        .rbac("", "events", "list")
+        .rbac("", "limitranges", "list")
+        .rbac("", "namespaces", "get")
+        .rbac("", "nodes", "get", "list")
+        .rbac("", "persistentvolumeclaims", "list")
+        .rbac("", "persistentvolumes", "get", "list")
+        .rbac("", "pods", "list")
+        .rbac("", "pods/log", "get")
+        .rbac("", "resourcequotas", "list")
+        .rbac("", "services", "get", "list")
+        .rbac("admissionregistration.k8s.io", "mutatingwebhookconfigurations", "list")
+        .rbac("admissionregistration.k8s.io", "validatingwebhookconfigurations", "list")
+        .rbac("apps", "controllerrevisions", "list")
+        .rbac("apps", "daemonsets", "list")
+        .rbac("apps", "deployments", "get", "list")
+        .rbac("apps", "replicasets", "list")
+        .rbac("apps", "statefulsets", "list")
+        .rbac("autoscaling", "horizontalpodautoscalers", "list")
+        .rbac("batch", "jobs", "list")
+        .rbac("batch", "cronjobs", "list")
+        .rbac("discovery.k8s.io", "endpointslices", "list")
+        .rbac("gateway.networking.k8s.io", "httproutes", "list")
+        .rbac("metrics.k8s.io", "pods", "list")
+        .rbac("networking.istio.io", "virtualservices", "list")
+        .rbac("networking.k8s.io", "ingresses", "list")
+        .rbac("networking.k8s.io", "networkpolicies", "list")
+        .rbac("policy", "poddisruptionbudgets", "list")
+        .rbac("rbac.authorization.k8s.io", "rolebindings", "list")
+        .rbac("rbac.authorization.k8s.io", "roles", "list")
+        .rbac("storage.k8s.io", "storageclasses", "list");
+  }
 
   public record Input(
       @Describe(value = "Its namespace.", example = "shop")
@@ -123,7 +130,7 @@ public final class Diagnose {
           List<String> moreObjects,
       @Describe(
               value =
-                  "Access logs show requests that fail, or a workload on the path has no pod available.",
+                  "Access logs or metrics show requests that fail or are slow, or a workload on the path has no pod available.",
               example = "true")
           boolean harmed,
       @Describe(
@@ -134,8 +141,26 @@ public final class Diagnose {
               value = "What no rule explains, the likeliest first.",
               example = "[ { object: Deployment/api } ]")
           @Bounds(max = "8")
-          List<Lead> leads) {
+          List<Lead> leads,
+      @Describe(
+              value = "The series that the harm and the causes rest on.",
+              example = "[ { signal: latency, object: Deployment/api } ]")
+          @Bounds(max = "4")
+          List<KeptSeries> series,
+      @Describe(
+              value = "The signals for which no series was found.",
+              example = "[ latency, retransmits ]")
+          @Bounds(max = "20")
+          List<String> missingSignals,
+      @Describe(
+              value = "Metrics and kinds of custom resources that could not be read.",
+              example = "[ { what: shop/metrics } ]")
+          @Bounds(max = "10")
+          List<Unread> unchecked) {
     public Output {
+      series = List.copyOf(series);
+      missingSignals = List.copyOf(missingSignals);
+      unchecked = List.copyOf(unchecked);
       causes = List.copyOf(causes);
       changes = List.copyOf(changes);
       checked = List.copyOf(checked);

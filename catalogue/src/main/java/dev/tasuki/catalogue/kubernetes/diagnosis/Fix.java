@@ -18,7 +18,8 @@ public record Fix(
     @Describe(value = "Kind and name of the object to change.", example = "Service/api")
         @Bounds(max = "320")
         String object,
-    @Describe(value = "For `raise-memory`, the container.", example = "api") @Bounds(max = "63")
+    @Describe(value = "For `raise-memory` and `raise-cpu`, the container.", example = "api")
+        @Bounds(max = "63")
         String container,
     @Describe(value = "For `roll-back`, the present revision.", example = "41") long fromRevision,
     @Describe(
@@ -33,7 +34,7 @@ public record Fix(
         String field,
     @Describe(
             value =
-                "The present value: JSON for `set-field`, where empty means absent; a quantity for `raise-memory` and `raise-quota`.",
+                "The present value: JSON for `set-field`, where empty means absent; a quantity for `raise-memory`, `raise-cpu` and `raise-quota`.",
             example = "8088")
         @Bounds(max = "8192")
         String before,
@@ -75,6 +76,10 @@ public record Fix(
     REMOVE_TAINT,
     @JsonProperty("raise-memory")
     RAISE_MEMORY,
+    @JsonProperty("raise-cpu")
+    RAISE_CPU,
+    @JsonProperty("grow-volume")
+    GROW_VOLUME,
     @JsonProperty("raise-quota")
     RAISE_QUOTA,
     @JsonProperty("delete")

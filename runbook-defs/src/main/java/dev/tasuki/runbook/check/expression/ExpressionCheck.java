@@ -29,7 +29,17 @@ public final class ExpressionCheck {
 
   /** The scalar is CEL and nothing else; its value is true or false. */
   public void condition(String key) {
-    Optional<ValueType> type = expression(key, true);
+    requireBool(key, expression(key, true));
+  }
+
+  /** The scalar is {@code true}, {@code false}, or a template that gives one of them. */
+  void flag(String key) {
+    if (!List.of("true", "false").contains(scalar.text())) {
+      requireBool(key, template(true));
+    }
+  }
+
+  private void requireBool(String key, Optional<ValueType> type) {
     if (type.isPresent()
         && !(type.get() instanceof ValueType.Bool)
         && !(type.get() instanceof ValueType.Dyn)) {

@@ -59,6 +59,10 @@ public final class ExpressionsFit implements Rule {
         case Step.Finish _ -> {
           part.text(scope, "finish", "message");
           part.text(scope, "finish", "next");
+          subject
+              .sources()
+              .scalar(node.step(), "finish", "verified")
+              .ifPresent(scalar -> new ExpressionCheck(subject, scalar, scope).flag("verified"));
         }
         case Step.Block block -> outputs(block);
         case Step.Group _, Step.Parallel _, Step.Wait _ -> {}

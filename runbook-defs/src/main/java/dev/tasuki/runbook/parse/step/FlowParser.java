@@ -61,6 +61,7 @@ public final class FlowParser {
     Optional<String> message = reader.requireText("message");
     Optional<Scalar> next = reader.scalar("next");
     SortedMap<String, Object> with = ValueParser.inputs(reader);
+    Optional<Template> verified = reader.text("verified").map(Template::new);
     next.filter(id -> !ValueParser.isTemplate(id.text()))
         .ifPresent(id -> NameRules.checkId(id, "the next runbook's id", file.problems));
     if (outcome.filter(word -> word != FinishOutcome.HANDED_OVER).isPresent()) {
@@ -68,6 +69,12 @@ public final class FlowParser {
           reader,
           "next",
           "\"next\" proposes a runbook to responders, so it needs \"outcome: handed-over\"");
+    }
+    if (outcome.filter(word -> word != FinishOutcome.DONE).isPresent()) {
+      file.misplaced(
+          reader,
+          "verified",
+          "\"verified\" says whether a change has worked, so it needs \"outcome: done\"");
     }
     if (reader.find("next").isEmpty()) {
       file.misplaced(reader, "with", "\"with\" gives parameters to \"next\", which is not there");
@@ -80,6 +87,7 @@ public final class FlowParser {
                 word,
                 new Template(message.orElse("")),
                 next.map(Scalar::text).map(Template::new),
-                with));
+                with,
+                verified));
   }
 }

@@ -42,6 +42,10 @@ public final class CaseComparison {
   private void compare(Expectations expect) {
     String state = seen.view().map(RunView::state).map(RunState::word).orElse("not begun");
     expect.outcome().ifPresent(wanted -> texts("outcome", wanted, wanted.value().word(), state));
+    String verified = seen.view().flatMap(RunView::verified).map(String::valueOf).orElse("(none)");
+    expect
+        .verified()
+        .ifPresent(wanted -> texts("verified", wanted, wanted.value().toString(), verified));
     expect.message().ifPresent(this::message);
     expect.ran().ifPresent(wanted -> lists("ran", wanted, seen.ran()));
     expect.undone().ifPresent(wanted -> lists("undone", wanted, seen.undone()));

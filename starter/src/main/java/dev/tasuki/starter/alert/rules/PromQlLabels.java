@@ -44,19 +44,19 @@ final class PromQlLabels {
    *
    * @param matched of a plain selector: the labels that it compares with {@code =}
    */
-  private record Value(Optional<Series> series, String text, Map<String, String> matched) {
+  private record Value(Optional<RuleSeries> series, String text, Map<String, String> matched) {
     static final Value SCALAR = new Value(Optional.empty(), "", Map.of());
 
-    static Value of(Series series) {
+    static Value of(RuleSeries series) {
       return new Value(Optional.of(series), "", Map.of());
     }
   }
 
   private final PromQlTokens tokens;
-  private final BiFunction<String, String, Series> metrics;
+  private final BiFunction<String, String, RuleSeries> metrics;
   private int depth;
 
-  private PromQlLabels(String expression, BiFunction<String, String, Series> metrics) {
+  private PromQlLabels(String expression, BiFunction<String, String, RuleSeries> metrics) {
     this.tokens = new PromQlTokens(expression);
     this.metrics = metrics;
   }
@@ -67,11 +67,11 @@ final class PromQlLabels {
    * @param metrics the series of a metric's name and the job that the selector names
    * @throws PromQlTokens.Unreadable if it is no PromQL
    */
-  static Series of(String expression, BiFunction<String, String, Series> metrics) {
+  static RuleSeries of(String expression, BiFunction<String, String, RuleSeries> metrics) {
     PromQlLabels reader = new PromQlLabels(expression, metrics);
     Value value = reader.binary(0);
     reader.tokens.expect("");
-    return value.series().orElse(Series.NO_LABELS);
+    return value.series().orElse(RuleSeries.NO_LABELS);
   }
 
   private Value binary(int level) {
@@ -93,8 +93,8 @@ final class PromQlLabels {
         left = left.series().or(right::series).map(Value::of).orElse(Value.SCALAR);
         continue;
       }
-      Series many = (manyRight ? right : left).series().orElseThrow();
-      Series one = (manyRight ? left : right).series().orElseThrow();
+      RuleSeries many = (manyRight ? right : left).series().orElseThrow();
+      RuleSeries one = (manyRight ? left : right).series().orElseThrow();
       for (String label : copied) {
         many = many.with(label, one.value(label));
       }
@@ -148,21 +148,21 @@ final class PromQlLabels {
     boolean without = tokens.skip("without");
     List<String> labels = without || tokens.skip("by") ? tokens.names() : List.of();
     arguments = arguments.isEmpty() ? arguments() : arguments;
-    Series all = firstSeries(arguments);
+    RuleSeries all = firstSeries(arguments);
     if (SELECTIONS.contains(name)) {
       return Value.of(all);
     }
-    Series result = without ? all.without(labels) : all.by(labels);
+    RuleSeries result = without ? all.without(labels) : all.by(labels);
     return Value.of(name.equals("count_values") ? result.with(text(arguments, 0), "1") : result);
   }
 
   private static Value function(String name, List<Value> arguments) {
-    Series first = firstSeries(arguments);
+    RuleSeries first = firstSeries(arguments);
     return switch (name) {
       case "scalar", "time", "pi", "start", "end" -> Value.SCALAR;
       case "absent", "absent_over_time" ->
           Value.of(
-              new Series(
+              new RuleSeries(
                   arguments.isEmpty() ? Map.of() : arguments.getFirst().matched(),
                   _ -> false,
                   List.of()));
@@ -208,7 +208,7 @@ final class PromQlLabels {
     equal.remove("__name__");
     present.remove("__name__");
     present.putAll(equal);
-    Series series = metrics.apply(name, present.getOrDefault("job", ""));
+    RuleSeries series = metrics.apply(name, present.getOrDefault("job", ""));
     for (Map.Entry<String, String> label : present.entrySet()) {
       series = series.with(label.getKey(), label.getValue());
     }
@@ -227,11 +227,11 @@ final class PromQlLabels {
     return arguments;
   }
 
-  private static Series firstSeries(List<Value> arguments) {
+  private static RuleSeries firstSeries(List<Value> arguments) {
     return arguments.stream()
         .flatMap(one -> one.series().stream())
         .findFirst()
-        .orElse(Series.NO_LABELS);
+        .orElse(RuleSeries.NO_LABELS);
   }
 
   private static String text(List<Value> arguments, int index) {

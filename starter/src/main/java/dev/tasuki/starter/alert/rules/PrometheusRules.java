@@ -19,8 +19,8 @@ final class PrometheusRules {
   private static final Pattern LABEL = Pattern.compile("\\$labels\\.(\\w+)");
 
   private final List<JsonNode> rules;
-  private final Function<String, Optional<Series>> scraped;
-  private final Map<String, Series> recorded = new HashMap<>();
+  private final Function<String, Optional<RuleSeries>> scraped;
+  private final Map<String, RuleSeries> recorded = new HashMap<>();
   private final Set<String> reading = new HashSet<>();
 
   /**
@@ -28,7 +28,7 @@ final class PrometheusRules {
    *
    * @param scraped what a server has of a metric
    */
-  PrometheusRules(List<JsonNode> rules, Function<String, Optional<Series>> scraped) {
+  PrometheusRules(List<JsonNode> rules, Function<String, Optional<RuleSeries>> scraped) {
     this.rules = rules;
     this.scraped = scraped;
   }
@@ -42,7 +42,7 @@ final class PrometheusRules {
 
   private SamplePost post(JsonNode rule, Map<String, String> externalLabels) {
     String name = name(rule, "alert", "alerting");
-    Series series;
+    RuleSeries series;
     try {
       series = series(rule);
     } catch (PromQlTokens.Unreadable e) {
@@ -64,10 +64,10 @@ final class PrometheusRules {
     return new SamplePost(name, SamplePost.Sender.PROMETHEUS, body, "", series.assumed());
   }
 
-  private Series series(JsonNode rule) {
-    Series given =
+  private RuleSeries series(JsonNode rule) {
+    RuleSeries given =
         PromQlLabels.of(rule.path(rule.has("expr") ? "expr" : "query").asText(), this::metric);
-    Series result = given;
+    RuleSeries result = given;
     for (Map.Entry<String, JsonNode> label : rule.path("labels").properties()) {
       String value =
           TEMPLATE
@@ -85,7 +85,7 @@ final class PrometheusRules {
     return result;
   }
 
-  private Series metric(String name, String job) {
+  private RuleSeries metric(String name, String job) {
     Optional<JsonNode> recording =
         rules.stream()
             .filter(rule -> !name.isEmpty() && name(rule, "record", "recording").equals(name))

@@ -27,7 +27,7 @@ final class PrometheusServer {
   private final HttpClient http;
   private final String url;
   private final String token;
-  private final Map<String, Optional<Series>> series = new HashMap<>();
+  private final Map<String, Optional<RuleSeries>> series = new HashMap<>();
 
   PrometheusServer(HttpClient http, String url, String token) {
     this.http = http;
@@ -49,7 +49,7 @@ final class PrometheusServer {
   }
 
   /** One series of the last hour; empty if there is none. */
-  Optional<Series> series(String selector) {
+  Optional<RuleSeries> series(String selector) {
     return series.computeIfAbsent(
         selector,
         _ ->
@@ -60,7 +60,7 @@ final class PrometheusServer {
                 .filter(found -> !found.isEmpty())
                 .map(
                     found ->
-                        new Series(texts(found.path(0)), _ -> false, List.of())
+                        new RuleSeries(texts(found.path(0)), _ -> false, List.of())
                             .with("__name__", "")));
   }
 

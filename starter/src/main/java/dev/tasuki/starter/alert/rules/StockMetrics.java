@@ -94,14 +94,15 @@ final class StockMetrics {
   /**
    * A metric that is not known is taken to be an application's, with any label that a rule names.
    */
-  static Series of(String metric, String job) {
+  static RuleSeries of(String metric, String job) {
     Optional<Family> target = find(TARGETS, metric).or(() -> find(TARGETS, job));
     if (target.isEmpty()) {
-      return new Series(APPLICATION.values(), label -> !label.equals("cluster"), List.of(metric));
+      return new RuleSeries(
+          APPLICATION.values(), label -> !label.equals("cluster"), List.of(metric));
     }
     Map<String, String> labels = target.get().values();
     find(OWN, metric).or(() -> ofKind(metric)).ifPresent(own -> labels.putAll(own.values()));
-    return new Series(labels, label -> !OF_OBJECTS.contains(label), List.of());
+    return new RuleSeries(labels, label -> !OF_OBJECTS.contains(label), List.of());
   }
 
   /** kube-state-metrics names an object by a label that is called like its kind. */

@@ -96,6 +96,8 @@ public record ListedRun(WorkflowExecutionMetadata run) {
    */
   RunSummary summary(Optional<String> lock) {
     String state = state();
+    Optional<Boolean> verified =
+        memo(RunMemo.VERIFIED).or(() -> tag(RunMemo.VERIFIED + ":")).map(Boolean::valueOf);
     Optional<RunSummary.WaitsFor> waitsFor =
         lock.map(_ -> RunSummary.WaitsFor.LOCK).or(() -> waitsFor(state));
     return new RunSummary(
@@ -113,9 +115,10 @@ public record ListedRun(WorkflowExecutionMetadata run) {
                     waitsFor
                         .filter(RunSummary.WaitsFor.OTHER::equals)
                         .map(_ -> "waits for a time, a condition or an answer"))
-            .orElseGet(() -> now(state)),
+            .orElseGet(() -> now(RunState.shown(state, verified))),
         waitsFor,
-        lock);
+        lock,
+        verified);
   }
 
   /** Whether it waits, and nothing says that it is for users. */
@@ -199,6 +202,7 @@ public record ListedRun(WorkflowExecutionMetadata run) {
       case "held" -> "is held and waits for a person's order";
       case "paused" -> "is paused until a person resumes it";
       case "undoing" -> "undoes what it changed";
+
       default -> "is over: " + state;
     };
   }

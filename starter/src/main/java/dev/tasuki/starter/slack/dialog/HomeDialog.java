@@ -31,7 +31,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /** Lists: what waits for the reader, the runs of the reader's team, all open runs, locks. */
 record HomeDialog(RunService service, TargetLookup targets) {
@@ -253,7 +252,7 @@ record HomeDialog(RunService service, TargetLookup targets) {
                             + "\n"
                             + String.join(
                                 " · ",
-                                state(visit, run.state()),
+                                state(visit, run.shownState()),
                                 SlackText.line(run.requester(), 100),
                                 SlackText.date(run.started()))))
             .toList(),
@@ -262,7 +261,7 @@ record HomeDialog(RunService service, TargetLookup targets) {
 
   /** What Temporal itself ended keeps Temporal's word. */
   private static String state(PersonRequest visit, String word) {
-    return Stream.of(RunState.values()).anyMatch(state -> state.word().equals(word))
+    return RunState.hasText(word)
         ? visit.runTexts().text("state." + word)
         : SlackText.line(word, 40);
   }

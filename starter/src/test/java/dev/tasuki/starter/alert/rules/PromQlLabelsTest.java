@@ -12,11 +12,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class PromQlLabelsTest {
-  private static Series of(String expression) {
+  private static RuleSeries of(String expression) {
     return PromQlLabels.of(
         expression,
         (metric, _) ->
-            new Series(
+            new RuleSeries(
                 metric.equals("ab") ? Map.of("a", "1", "b", "1") : Map.of("a", "1", "c", "1"),
                 _ -> false,
                 List.of()));

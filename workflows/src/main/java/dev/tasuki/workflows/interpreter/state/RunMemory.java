@@ -50,6 +50,10 @@ public final class RunMemory {
   public int sequence;
   public Optional<Ending> ending = Optional.empty();
   public boolean unwinding;
+
+  /** What the {@code finish} that ended an execution said; absent if it said nothing. */
+  public Optional<Boolean> verified = Optional.empty();
+
   public Optional<RunState> outcome = Optional.empty();
   private String message = "";
   @Beside private Text messageText = Text.EMPTY;

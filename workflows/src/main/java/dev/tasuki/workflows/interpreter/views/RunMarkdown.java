@@ -70,7 +70,7 @@ public final class RunMarkdown {
     text.append(
         messages.text(
             "head",
-            messages.text("run." + view.state().word()),
+            messages.text("run." + view.shownState()),
             escape(view.title()),
             escape(view.target().name()),
             view.mode().word(),

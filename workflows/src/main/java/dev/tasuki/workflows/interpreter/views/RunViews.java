@@ -177,6 +177,7 @@ public final class RunViews {
         start.occasion().flatMap(Occasion::triage),
         start.agent(),
         start.occasion().filter(Occasion::drill).isPresent(),
+        run.memory.verified.filter(_ -> state == RunState.DONE),
         wrong,
         now,
         notes);

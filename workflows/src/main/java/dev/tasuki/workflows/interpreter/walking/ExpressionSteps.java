@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter.walking;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Expressions;
@@ -64,6 +65,13 @@ final class ExpressionSteps {
   void finish(Node node, Step.Finish finish) {
     try {
       Text message = Text.literal(Expressions.report(finish.message(), run.scope.of(node)));
+      Optional<Boolean> verified = verified(node, finish);
+      if (verified.equals(Optional.of(false))) {
+        message = Text.of("run.unverified", message);
+      }
+      if (run.memory.ending.isEmpty()) {
+        run.memory.verified = verified;
+      }
       if (finish.next().isPresent()) {
         run.propose(node, run.text(node, finish.next().get()), finish.with());
       }
@@ -78,5 +86,15 @@ final class ExpressionSteps {
     } catch (RunbookException e) {
       run.ends.fail(node, e);
     }
+  }
+
+  /**
+   * Only a run in mode {@code execute} has changed anything. Whatever is not true is unverified.
+   */
+  private Optional<Boolean> verified(Node node, Step.Finish finish) {
+    return finish
+        .verified()
+        .filter(_ -> run.start.body().mode() == Mode.EXECUTE)
+        .map(template -> Expressions.text(template, run.scope.of(node)).equals("true"));
   }
 }

@@ -32,6 +32,12 @@ public final class RunMemo {
   public static final String STATE = "state";
 
   /**
+   * {@code true} or {@code false}, said beside the state of a run that is done, if its runbook says
+   * it.
+   */
+  public static final String VERIFIED = "verified";
+
+  /**
    * What users have to do, a list of {@link Waiting}. It holds while the run waits or is held;
    * absent in a run that an earlier release began.
    */

@@ -1,0 +1,124 @@
+package dev.tasuki.activities.tests.systems;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.activities.diagnosis.metrics.AlertRule;
+import dev.tasuki.activities.diagnosis.metrics.MetricSources;
+import dev.tasuki.catalogue.kubernetes.diagnosis.MeasureRecovery;
+import dev.tasuki.configuration.installation.Ports;
+import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.process.Http;
+import dev.tasuki.sandbox.tools.NeededTool;
+import dev.tasuki.sandbox.tools.PrometheusPrograms;
+import dev.tasuki.sandbox.tools.ToolsCache;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A real Prometheus has the rule, and the series from before and after a change. */
+final class AlertRuleIT {
+  private static final String ADDRESS = "127.0.0.1:" + Ports.free();
+  private static final Instant AFTER = Instant.now().minus(Duration.ofMinutes(20));
+  private static final Instant BEFORE = AFTER.minus(Duration.ofMinutes(20));
+  private static final String RULES =
+      """
+   groups:
+     - name: shop
+       rules:
+         - { alert: Slow, expr: 'max by (namespace, pod) (seconds) > 0.5' }
+   """;
+
+  @TempDir static Path folder;
+  @AutoClose static @Nullable ChildProcess server;
+  @AutoClose private final SystemsFixture on = new SystemsFixture();
+
+  @BeforeAll
+  static void start() throws IOException, InterruptedException {
+    PrometheusPrograms programs = NeededTool.fetch("Prometheus", ToolsCache::fetchPrometheus).get();
+    String samples =
+        String.join(
+            "",
+            sample("shop", "fixed-a", 2, BEFORE),
+            sample("shop", "fixed-b", 0.1, AFTER),
+            sample("shop", "slow-a", 2, BEFORE),
+            sample("shop", "slow-a", 1.5, AFTER),
+            sample("shop", "silent-a", 2, BEFORE),
+            sample("shop", "well-a", 0.1, BEFORE),
+            sample("shop", "well-a", 0.1, AFTER),
+            sample("other", "fixed-a", 3, AFTER),
+            "# EOF\n");
+    String data = folder.resolve("data").toString();
+    assertThat(
+            new ProcessBuilder(
+                    programs.promtool().toString(),
+                    "tsdb",
+                    "create-blocks-from",
+                    "openmetrics",
+                    Files.writeString(folder.resolve("series"), samples).toString(),
+                    data)
+                .start()
+                .waitFor())
+        .isZero();
+    Files.writeString(folder.resolve("rules.yml"), RULES);
+    List<String> command =
+        List.of(
+            programs.prometheus().toString(),
+            "--config.file="
+                + Files.writeString(folder.resolve("settings.yml"), "rule_files: [rules.yml]"),
+            "--storage.tsdb.path=" + data,
+            "--web.listen-address=" + ADDRESS);
+    server =
+        ChildProcess.start(
+                new ChildProcess.Launch(
+                    "prometheus", command, new TreeMap<>(), folder.resolve("log")))
+            .awaitReady(Duration.ofMinutes(1), () -> Http.ok("http://" + ADDRESS + "/-/ready"));
+  }
+
+  private static String sample(String namespace, String pod, double value, Instant at) {
+    return "seconds{namespace=\"%s\",pod=\"%s\"} %s %d\n"
+        .formatted(namespace, pod, value, at.getEpochSecond());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Slow, Deployment/fixed, gone 2 0.1",
+    "Slow, Deployment/slow, remains 2 1.5",
+    "Slow, '', remains 2 1.5",
+    "Slow, Deployment/silent, unknown",
+    "Slow, Deployment/well, unknown",
+    "Other, Deployment/fixed, unknown"
+  })
+  void anExpressionCountsAsFalseOnlyIfItHeldForTheObjectAndStillHasData(
+      String name, String of, String expected) {
+    on.configure(on.played.url() + "/metrics", "http://" + ADDRESS);
+
+    Optional<MeasureRecovery.Output> found =
+        new AlertRule(
+                MetricSources.prometheus(on.apis(), on.attempt).orElseThrow(),
+                name,
+                BEFORE,
+                "shop",
+                of)
+            .compare(BEFORE, AFTER);
+
+    assertThat(
+            found
+                .map(
+                    one ->
+                        String.join(
+                            " ", one.gone() ? "gone" : "remains", one.before(), one.after()))
+                .orElse("unknown"))
+        .isEqualTo(expected);
+  }
+}

@@ -1,0 +1,50 @@
+package dev.tasuki.activities.diagnosis;
+
+import dev.tasuki.activities.diagnosis.metrics.MetricSources;
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.systems.monitoring.MonitoringApis;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.diagnosis.Diagnoser;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.InstantSource;
+
+/** Gathers a snapshot and applies the rules to it. */
+public record DiagnoseHandler(
+    KubernetesClients clients, MonitoringApis monitoring, InstantSource clock)
+    implements ReadingHandler<Diagnose.Input, Diagnose.Output> {
+  private static final int MOST_ATTEMPTS = 3;
+
+  @Override
+  public Diagnose.Output read(Diagnose.Input input, Attempt attempt) {
+    KubernetesClient client = clients.reading(attempt.call());
+    return judge(
+        new Gatherer(client, clock, MetricSources.configured(monitoring, attempt, client))
+            .gather(input),
+        attempt.readAttempt());
+  }
+
+  static Diagnose.Output judge(Snapshot snapshot, int attempt) {
+    Diagnose.Output found = Diagnoser.of(snapshot);
+    if (found.causes().isEmpty() && attempt < MOST_ATTEMPTS) {
+      failOnTimeout(snapshot);
+    }
+    return found;
+  }
+
+  /** The cause may be in what was not read in time, so Temporal is made to try again. */
+  private static void failOnTimeout(Snapshot snapshot) {
+    for (Unread unread : snapshot.unread()) {
+      if (unread.why() == Unread.Why.SLOW) {
+        throw new RunbookException(
+            RunbookError.TARGET_TRANSIENT, Text.of("diagnosis.timed-out", unread.what()));
+      }
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package dev.tasuki.activities.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+
+/** On snapshots that real kubelets gave, with one read that got no answer. */
+final class DiagnoseHandlerTest {
+  private static final Path RECORDED = Path.of("../diagnosis/src/test/resources/faults/recorded");
+
+  @Test
+  void noCauseAfterATimeoutIsTriedAgainAndReportedAtTheThirdAttempt() throws IOException {
+    Snapshot snapshot = lacking("cordoned.healthy", Unread.Why.SLOW);
+    assertThatThrownBy(() -> DiagnoseHandler.judge(snapshot, 2))
+        .hasFieldOrPropertyWithValue("error", RunbookError.TARGET_TRANSIENT)
+        .hasMessageContaining("shop/Role")
+        .hasMessageContaining("timed out");
+    assertThat(Json.write(DiagnoseHandler.judge(snapshot, 3))).contains("shop/Role");
+  }
+
+  @Test
+  void aCauseThatWasFoundDoesNotWaitForAnotherAttempt() throws IOException {
+    assertThat(DiagnoseHandler.judge(lacking("cordoned.broken", Unread.Why.SLOW), 1).causes())
+        .isNotEmpty();
+  }
+
+  @Test
+  void aDeniedReadIsNotTriedAgain() throws IOException {
+    assertThat(DiagnoseHandler.judge(lacking("cordoned.healthy", Unread.Why.DENIED), 1).causes())
+        .isEmpty();
+  }
+
+  private static Snapshot lacking(String recording, Unread.Why why) throws IOException {
+    try (InputStream in =
+        new GZIPInputStream(Files.newInputStream(RECORDED.resolve(recording + ".json.gz")))) {
+      Snapshot whole = Json.mapper().readValue(in, Snapshot.class);
+      List<Unread> unread = List.of(new Unread("shop/Role", why, ""));
+      return new Snapshot(
+          whole.at(), whole.asked(), whole.objects(), whole.logs(), whole.answered(), unread);
+    }
+  }
+}

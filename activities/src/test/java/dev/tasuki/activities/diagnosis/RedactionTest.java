@@ -1,0 +1,69 @@
+package dev.tasuki.activities.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.values.json.Json;
+import org.junit.jupiter.api.Test;
+
+class RedactionTest {
+  private final Redaction redaction = new Redaction();
+
+  private ApiObject of(String kind, String json) {
+    return redaction.of(kind, Json.read(json, ObjectNode.class));
+  }
+
+  @Test
+  void aWorkloadKeepsItsAddressesAndLosesItsCredentials() {
+    String spec =
+        """
+        {"containers":[{"name":"api","args":["--db-password","hunter1","--token=hunter2","sh -c 'run --secret hunter3'"],"env":[
+          {"name":"DB_PASSWORD","value":"hunter4"},{"name":"DB_URL","value":"postgres://app:hunter5@db:5432/shop?x=hunter6"},
+          {"name":"OPAQUE","value":"Hunter7hunter"},{"name":"CACHE_HOST","value":"cache"}]}]}""";
+    String applied = Json.write("{\"spec\":" + spec + "}");
+    ApiObject pod =
+        of(
+            "Pod",
+            "{\"metadata\":{\"name\":\"api\",\"annotations\":{\"note\":\"hunter8\",\"kubectl.kubernetes.io/last-applied-configuration\":"
+                + applied
+                + "}},\"spec\":"
+                + spec
+                + "}");
+    assertThat(Json.write(pod))
+        .doesNotContainIgnoringCase("hunter")
+        .contains("postgres://db:5432", "\"cache\"", ApiObject.LAST_APPLIED);
+  }
+
+  @Test
+  void anApplicationKeepsItsSyncsAndLosesItsSources() {
+    String json =
+        """
+        {"metadata":{"name":"shop"},"spec":{"source":{"helm":{"values":"hunter1"}}},"status":{
+          "operationState":{"message":"hunter2"},"history":[{"revision":"1.4.0","source":{"helm":{"values":"hunter3"}}}]}}""";
+    assertThat(Json.write(of("Application", json))).contains("1.4.0").doesNotContain("hunter");
+  }
+
+  @Test
+  void aSecretLosesTheCopyInItsAnnotations() {
+    ApiObject secret =
+        of(
+            "Secret",
+            """
+            {"metadata":{"name":"login","annotations":{"kubectl.kubernetes.io/last-applied-configuration":"{\\"data\\":{\\"a\\":\\"hunter\\"}}"}},"data":{"a":"hunter"}}""");
+    assertThat(Json.write(secret)).doesNotContain("hunter");
+  }
+
+  @Test
+  void hiddenValuesAreEqualOnlyIfTheyWere() {
+    ApiObject map =
+        of(
+            "ConfigMap",
+            """
+            {"metadata":{"name":"api"},"data":{"A_TOKEN":"hunter","B_TOKEN":"hunter","C_TOKEN":"other","app.conf":"user hunter\\nproxy_pass http://db:80;\\n"}}""");
+    assertThat(map.text("/data/A_TOKEN"))
+        .isEqualTo(map.text("/data/B_TOKEN"))
+        .isNotEqualTo(map.text("/data/C_TOKEN"));
+    assertThat(Json.write(map)).doesNotContain("hunter").contains("db:80");
+  }
+}

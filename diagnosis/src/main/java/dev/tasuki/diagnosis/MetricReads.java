@@ -1,0 +1,97 @@
+package dev.tasuki.diagnosis;
+
+import dev.tasuki.diagnosis.metrics.MetricScope;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.Pod;
+import dev.tasuki.diagnosis.snapshot.Read;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Says which series a snapshot needs. */
+final class MetricReads {
+  private static final int WORKLOADS = 60;
+  private static final int NODES = 30;
+  private static final int PODS = 60;
+  private static final int CLAIMS = 60;
+
+  private MetricReads() {}
+
+  /**
+   * Those of each namespace on the path whose pods were read, and then those of the single pods
+   * that may be slow.
+   */
+  static List<Read> of(Situation situation) {
+    List<Read> reads = new ArrayList<>();
+    SnapshotMetrics measured = new SnapshotMetrics(situation);
+    for (String namespace :
+        situation.path().stream().map(Workload::namespace).distinct().toList()) {
+      // A mesh may show calls to workloads that are not on the path, so the others are measured
+      // too.
+      List<Workload> workloads =
+          Stream.concat(situation.path().stream(), situation.workloads().stream())
+              .distinct()
+              .filter(
+                  one -> one.namespace().equals(namespace) && !one.isJob() && !one.live().isEmpty())
+              .limit(WORKLOADS)
+              .toList();
+      if (!workloads.isEmpty()) {
+        reads.add(
+            new Read.Metrics(
+                new MetricScope(
+                    namespace, objects(situation, workloads), nodes(workloads), List.of())));
+      }
+      List<Workload> slower =
+          measured.slower().stream().filter(one -> one.namespace().equals(namespace)).toList();
+      if (!slower.isEmpty()) {
+        reads.add(
+            new Read.Metrics(
+                new MetricScope(
+                    namespace,
+                    List.of(),
+                    nodes(slower),
+                    pods(slower).map(Pod::name).limit(PODS).toList())));
+        // For their zones.
+        nodes(workloads).keySet().forEach(node -> reads.add(new Read.One("Node", "", node)));
+      }
+    }
+    return reads;
+  }
+
+  private static List<String> objects(Situation situation, List<Workload> workloads) {
+    Stream<String> services =
+        workloads.stream()
+            .flatMap(one -> situation.services().of(one).stream())
+            .map(ApiObject::id)
+            .distinct()
+            .limit(WORKLOADS);
+    Stream<String> claims =
+        pods(workloads)
+            .flatMap(
+                pod -> pod.resource().at("/spec/volumes").findValuesAsText("claimName").stream())
+            .distinct()
+            .limit(CLAIMS)
+            .map(name -> "PersistentVolumeClaim/" + name);
+    return Stream.of(workloads.stream().map(Workload::toString), services, claims)
+        .flatMap(some -> some)
+        .toList();
+  }
+
+  private static SortedMap<String, String> nodes(List<Workload> workloads) {
+    SortedMap<String, String> nodes = new TreeMap<>();
+    pods(workloads)
+        .filter(pod -> !pod.node().isEmpty())
+        .takeWhile(_ -> nodes.size() < NODES)
+        .forEach(pod -> nodes.put(pod.node(), pod.resource().text("/status/hostIP")));
+    return nodes;
+  }
+
+  private static Stream<Pod> pods(List<Workload> workloads) {
+    return workloads.stream().flatMap(one -> one.live().stream());
+  }
+}

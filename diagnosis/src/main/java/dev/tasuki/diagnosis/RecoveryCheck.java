@@ -1,0 +1,136 @@
+package dev.tasuki.diagnosis;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.KeptSeries;
+import dev.tasuki.catalogue.kubernetes.diagnosis.MeasureRecovery;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.diagnosis.metrics.Rise;
+import dev.tasuki.diagnosis.metrics.Series;
+import dev.tasuki.diagnosis.metrics.SeriesExcerpt;
+import dev.tasuki.diagnosis.metrics.Signal;
+import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.rule.Phrases;
+import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
+import dev.tasuki.diagnosis.snapshot.Read;
+import dev.tasuki.diagnosis.snapshot.Snapshot;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+
+/** Judges from a snapshot whether the harm is gone that there was at an earlier time. */
+public final class RecoveryCheck {
+  private static final Duration LATELY = Duration.ofSeconds(40);
+
+  private RecoveryCheck() {}
+
+  /** By the error rate or latency that had risen at that time; if none had, by a new diagnosis. */
+  public static MeasureRecovery.Output of(Snapshot snapshot, Instant since) {
+    SnapshotMetrics measured = new SnapshotMetrics(new Situation(snapshot));
+    List<MeasureRecovery.Output> compared = new ArrayList<>();
+    for (Signal signal : List.of(Signal.ERRORS, Signal.LATENCY)) {
+      for (Workload workload : measured.workloads()) {
+        if (measured.depth(workload) >= 0) {
+          measured
+              .of(workload, signal)
+              .flatMap(series -> compare(series, since, snapshot.at()))
+              .ifPresent(compared::add);
+        }
+      }
+    }
+    Optional<MeasureRecovery.Output> worst =
+        compared.stream()
+            .min(
+                Comparator.comparing(MeasureRecovery.Output::gone)
+                    .thenComparing(one -> !one.remains()));
+    if (worst.isPresent() && !worst.get().gone()) {
+      return worst.get();
+    }
+    // Requests that fail at once are fast.
+    Diagnose.Output found = Diagnoser.of(snapshot);
+    return worst.isPresent() && !found.harmed() ? worst.get() : byDiagnosis(snapshot, found);
+  }
+
+  private static Optional<MeasureRecovery.Output> compare(
+      Series series, Instant since, Instant now) {
+    Optional<Rise> then =
+        series
+            .until(since)
+            .flatMap(earlier -> Rise.in(earlier, since))
+            .filter(rise -> !rise.over());
+    if (then.isEmpty()) {
+      return Optional.empty();
+    }
+    Rise rise = then.get();
+    String before = series.shown(rise.level());
+    List<KeptSeries> kept = List.of(SeriesExcerpt.of(series, rise.since(), rise.usual()));
+    OptionalDouble lately = series.median(now.minus(LATELY), now);
+    if (lately.isEmpty()) {
+      return Optional.of(
+          new MeasureRecovery.Output(
+              false,
+              false,
+              series.signal().word(),
+              before,
+              "",
+              Bilingual.of(Text.of("recovery.no-data", series.title(), before)),
+              kept));
+    }
+    double value = lately.getAsDouble();
+    boolean bearable =
+        series.signal() == Signal.LATENCY
+            && !SnapshotMetrics.isSlow(rise.usual(), value)
+            && value < rise.level() / 2;
+    boolean gone = value < rise.threshold() || bearable;
+    Text summary =
+        Text.of(
+            "recovery.compared",
+            series.title(),
+            before,
+            series.shown(value),
+            series.shown(rise.usual()));
+    return Optional.of(
+        new MeasureRecovery.Output(
+            gone,
+            !gone,
+            series.signal().word(),
+            before,
+            series.shown(value),
+            Bilingual.of(summary),
+            kept));
+  }
+
+  private static MeasureRecovery.Output byDiagnosis(Snapshot snapshot, Diagnose.Output found) {
+    Optional<Cause> cause = found.causes().stream().filter(Cause::related).findFirst();
+    if (found.harmed() || cause.isPresent()) {
+      Bilingual seen = found.harmed() ? found.harm() : cause.orElseThrow().summary();
+      return new MeasureRecovery.Output(false, true, "diagnosis", "", "", seen, List.of());
+    }
+    List<String> unread =
+        Stream.concat(
+                snapshot.unread().stream().filter(RecoveryCheck::mayHideHarm),
+                snapshot.unchecked().stream()
+                    .filter(one -> Read.Metrics.isOf(one) && one.why() != Unread.Why.DENIED))
+            .map(Unread::what)
+            .toList();
+    Text summary =
+        unread.isEmpty()
+            ? Text.of("recovery.no-cause")
+            : Text.of("recovery.unread", Phrases.some(unread));
+    return new MeasureRecovery.Output(
+        unread.isEmpty(), false, "diagnosis", "", "", Bilingual.of(summary), List.of());
+  }
+
+  /** Few roles allow every kind, but harm shows in pods and their logs. */
+  private static boolean mayHideHarm(Unread unread) {
+    return unread.why() != Unread.Why.DENIED || unread.what().contains("/Pod");
+  }
+}

@@ -1,0 +1,85 @@
+package dev.tasuki.diagnosis.metrics;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * The objects of one namespace whose series are wanted.
+ *
+ * @param objects kind and name of workloads, Services and claims
+ * @param nodes the address of each, by its name
+ * @param pods if there are any, only their latency and the busiest pods of the nodes are wanted
+ */
+public record MetricScope(
+    String namespace, List<String> objects, SortedMap<String, String> nodes, List<String> pods) {
+  /**
+   * What Kubernetes adds to the name of a Deployment, a StatefulSet, or a DaemonSet or ReplicaSet,
+   * as a regular expression.
+   */
+  public static final String POD_SUFFIX =
+      "(?:-[b-df-hj-np-tv-z2-9]{5,10}-?[a-z0-9]{5}|-[0-9]+|-[b-df-hj-np-tv-z2-9]{5})?";
+
+  private static final Pattern SUFFIX = Pattern.compile(POD_SUFFIX);
+
+  public MetricScope {
+    objects = List.copyOf(objects);
+    nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+    pods = List.copyOf(pods);
+  }
+
+  public boolean isOfSinglePods() {
+    return !pods.isEmpty();
+  }
+
+  /**
+   * Kind and name of the objects that a row can have series for, by the name that its label has.
+   */
+  public SortedMap<String, String> objectsOf(MetricRow row) {
+    SortedMap<String, String> byName = new TreeMap<>();
+    if (row.signal().subject() == Signal.Subject.NODE) {
+      nodes.forEach(
+          (name, address) -> {
+            byName.put(address, "Node/" + name);
+            byName.put(name, "Node/" + name);
+          });
+    }
+    for (String object : objects) {
+      String[] parts = object.split("/", 2);
+      if (fits(row, parts[0])) {
+        byName.putIfAbsent(parts[1], object);
+      }
+    }
+    // A name goes into a query.
+    byName.keySet().removeIf(name -> !name.matches("[-A-Za-z0-9.]+"));
+    return byName;
+  }
+
+  private static boolean fits(MetricRow row, String kind) {
+    boolean byService = row.labels().workload().isEmpty() && row.labels().pod().isEmpty();
+    return switch (row.signal().subject()) {
+      case NODE -> false;
+      case CLAIM -> kind.equals("PersistentVolumeClaim");
+      case WORKLOAD, CONTAINER, CALLER ->
+          !kind.equals("PersistentVolumeClaim") && kind.equals("Service") == byService;
+    };
+  }
+
+  /** Kind and name of the workload whose pods are named like this one. */
+  public Optional<String> workloadOf(String pod) {
+    return objects.stream()
+        .filter(
+            object ->
+                !object.startsWith("Service/") && !object.startsWith("PersistentVolumeClaim/"))
+        .filter(
+            object -> {
+              String name = object.substring(object.indexOf('/') + 1);
+              return pod.startsWith(name) && SUFFIX.matcher(pod.substring(name.length())).matches();
+            })
+        .max(Comparator.comparingInt(object -> object.length() - object.indexOf('/')));
+  }
+}

@@ -1,0 +1,129 @@
+package dev.tasuki.diagnosis.metrics;
+
+import dev.tasuki.values.message.Text;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
+
+/**
+ * The values of one signal of one object. A time without a value is left out: it is unknown, and
+ * not 0.
+ *
+ * @param source the program whose series it comes from
+ * @param namespace empty for a node
+ * @param object kind and name
+ * @param part the container or the caller; for the CPU of a single pod, its node; else empty
+ * @param window the seconds over which each value is an average; 0 for a gauge
+ * @param times in seconds since the epoch, the oldest first
+ */
+public record Series(
+    Signal signal,
+    String source,
+    String namespace,
+    String object,
+    String part,
+    long window,
+    List<Long> times,
+    List<Double> values) {
+  private static final MathContext KEPT = new MathContext(6);
+
+  public Series {
+    times = List.copyOf(times);
+    values = List.copyOf(values);
+    if (times.isEmpty()
+        || times.size() != values.size()
+        || !values.stream().allMatch(Double::isFinite)) {
+      throw new IllegalArgumentException("a series needs one number for each of its times");
+    }
+  }
+
+  /** Absent if none of the values is a number. */
+  public static Optional<Series> of(
+      MetricRow row,
+      String namespace,
+      String object,
+      String part,
+      long window,
+      SortedMap<Long, Double> points) {
+    List<Long> times = new ArrayList<>();
+    List<Double> values = new ArrayList<>();
+    points.forEach(
+        (time, value) -> {
+          double scaled = value * row.scale();
+          if (Double.isFinite(scaled)) {
+            times.add(time);
+            values.add(new BigDecimal(scaled, KEPT).doubleValue());
+          }
+        });
+    return times.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Series(row.signal(), row.source(), namespace, object, part, window, times, values));
+  }
+
+  /** Of two series with one key, only one is kept. */
+  public String key() {
+    return String.join("/", namespace, object, signal.word(), part);
+  }
+
+  public Instant end() {
+    return Instant.ofEpochSecond(times.getLast());
+  }
+
+  public double last() {
+    return values.getLast();
+  }
+
+  /** The values of this time, both ends included. */
+  public List<Double> between(Instant from, Instant until) {
+    return IntStream.range(0, times.size())
+        .filter(
+            i -> times.get(i) >= from.getEpochSecond() && times.get(i) <= until.getEpochSecond())
+        .mapToObj(values::get)
+        .toList();
+  }
+
+  /** Absent if it has no value in that time. */
+  public OptionalDouble median(Instant from, Instant until) {
+    double[] sorted =
+        between(from, until).stream().mapToDouble(Double::doubleValue).sorted().toArray();
+    return sorted.length == 0
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(sorted[sorted.length / 2]);
+  }
+
+  /** As it was at that time; absent if it had not begun. */
+  public Optional<Series> until(Instant time) {
+    int count = between(Instant.EPOCH, time).size();
+    return count == 0
+        ? Optional.empty()
+        : Optional.of(
+            new Series(
+                signal,
+                source,
+                namespace,
+                object,
+                part,
+                window,
+                times.subList(0, count),
+                values.subList(0, count)));
+  }
+
+  public String shown(double value) {
+    return signal.unit().shown(value);
+  }
+
+  /** Such as "the latency of Deployment/api". */
+  public Text title() {
+    return signal.of(
+        signal.subject() == Signal.Subject.CONTAINER && !object.startsWith("Pod/")
+            ? Text.of("diagnosis.container", part, object)
+            : object);
+  }
+}

@@ -1,0 +1,85 @@
+package dev.tasuki.diagnosis.rule.metrics;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.errors.ErrorTable;
+import dev.tasuki.diagnosis.metrics.Rise;
+import dev.tasuki.diagnosis.metrics.Signal;
+import dev.tasuki.diagnosis.path.Services;
+import dev.tasuki.diagnosis.rule.ProposedFix;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.ApiObject;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.util.Optional;
+
+/**
+ * A workload suffers since it gets more requests. Requests that rise after the suffering began are
+ * retries, and no cause.
+ */
+final class MoreTraffic {
+  private static final int MOST_TIMES = 3;
+
+  private MoreTraffic() {}
+
+  static Optional<Suspect> check(SnapshotMetrics measured, Workload workload, Rise suffering) {
+    boolean counted = measured.of(workload, Signal.REQUESTS).isPresent();
+    Optional<Rise> more =
+        measured
+            .rise(workload, counted ? Signal.REQUESTS : Signal.RECEIVED)
+            .filter(rise -> rise.beganBy(suffering));
+    if (more.isEmpty()) {
+      return Optional.empty();
+    }
+    Suspect suspect =
+        new Suspect(
+                CauseKind.TRAFFIC,
+                workload.resource(),
+                Text.of("diagnosis.traffic", workload, workload.desired()))
+            .in(workload)
+            .because(more.get())
+            .because(suffering);
+    return Optional.of(suspect.fix(fix(measured, workload, more.get(), suffering)));
+  }
+
+  private static ProposedFix fix(
+      SnapshotMetrics measured, Workload workload, Rise more, Rise suffering) {
+    Optional<ApiObject> scaler =
+        measured
+            .situation()
+            .cluster()
+            .all("HorizontalPodAutoscaler", workload.namespace())
+            .filter(
+                one ->
+                    workload
+                        .resource()
+                        .id()
+                        .equals(
+                            one.text("/spec/scaleTargetRef/kind")
+                                + "/"
+                                + one.text("/spec/scaleTargetRef/name")))
+            .findFirst();
+    if (scaler.isPresent()) {
+      return ProposedFix.manual(
+          Text.of(
+              "diagnosis.traffic-scaler", scaler.get(), scaler.get().number("/spec/maxReplicas")));
+    }
+    // More replicas of what holds data, or waits for something else, do not share the load.
+    boolean holdsData =
+        !workload.template().findValues("claimName").isEmpty()
+            || !workload.resource().is("Deployment");
+    boolean mayWait =
+        suffering.series().signal() != Signal.THROTTLED
+            && measured.graph().callees(workload).stream()
+                .anyMatch(one -> !measured.isFast(one, suffering));
+    if (holdsData || mayWait || workload.intends("pinned") || isADataStore(workload)) {
+      return ProposedFix.manual(Text.of("diagnosis.traffic-advice"));
+    }
+    double times =
+        more.usual() > 0 ? Math.min(MOST_TIMES, more.level() / more.usual()) : MOST_TIMES;
+    return ProposedFix.addReplicas(workload, (long) Math.ceil(workload.desired() * times));
+  }
+
+  private static boolean isADataStore(Workload workload) {
+    return Services.ports(workload).stream().anyMatch(ErrorTable.shipped()::isPortOfAServer);
+  }
+}

@@ -1,0 +1,97 @@
+package dev.tasuki.diagnosis.rule.metrics;
+
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.diagnosis.metrics.Rise;
+import dev.tasuki.diagnosis.metrics.Series;
+import dev.tasuki.diagnosis.metrics.Signal;
+import dev.tasuki.diagnosis.rule.Suspect;
+import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A workload has been slow since another pod began to take the CPU of its node. */
+final class NoisyNeighbour {
+  private static final double SATURATED = 0.7;
+  private static final double CORES = 0.5;
+
+  private NoisyNeighbour() {}
+
+  /** For each workload that has one. Those of one neighbour become one cause. */
+  static List<Suspect> check(SnapshotMetrics measured, List<Workload> slower) {
+    List<Suspect> found = new ArrayList<>();
+    for (Workload victim : slower) {
+      Rise latency = measured.rise(victim, Signal.LATENCY).orElseThrow();
+      Placement.slowNodes(measured, victim, latency).stream()
+          .flatMap(node -> check(measured, victim, latency, node).stream())
+          .findFirst()
+          .ifPresent(found::add);
+    }
+    return found;
+  }
+
+  private static Optional<Suspect> check(
+      SnapshotMetrics measured, Workload victim, Rise latency, String node) {
+    Optional<Rise> busy =
+        measured
+            .ofNode(node, Signal.BUSY)
+            .flatMap(measured::rise)
+            .filter(rise -> rise.level() >= SATURATED && rise.beganBy(latency));
+    if (busy.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Series> hog =
+        measured.situation().cluster().snapshot().series().stream()
+            .filter(
+                one ->
+                    one.signal() == Signal.CPU
+                        && one.object().startsWith("Pod/")
+                        && one.part().equals(node))
+            .max(Comparator.comparingDouble(one -> growth(one, busy.get())));
+    if (hog.isEmpty()
+        || growth(hog.get(), busy.get()) < CORES
+        || isOnItsWay(measured, victim, hog.get())) {
+      return Optional.empty();
+    }
+    Series cpu = hog.get();
+    Suspect suspect =
+        new Suspect(
+                CauseKind.NOISY_NEIGHBOUR,
+                cpu.namespace(),
+                cpu.object(),
+                Text.of("diagnosis.neighbour", cpu.object(), cpu.namespace(), node, victim))
+            .in(victim)
+            .reason(node)
+            .because(
+                Text.of(
+                    "diagnosis.uses",
+                    cpu.title(),
+                    cpu.shown(cpu.median(busy.get().since(), busy.get().until()).orElseThrow())))
+            .because(busy.get())
+            .because(latency)
+            .advise(Text.of("diagnosis.neighbour-advice", node));
+    return Optional.of(MetricRules.fixIfItGoesOn(suspect, latency));
+  }
+
+  /** A pod without values before was not among the busiest then. */
+  private static double growth(Series cpu, Rise busy) {
+    Instant before = busy.since().minus(busy.blur());
+    return cpu.median(busy.since(), busy.until()).orElse(0)
+        - cpu.median(Instant.EPOCH, before).orElse(0);
+  }
+
+  /** It serves the same requests, and is then no neighbour. */
+  private static boolean isOnItsWay(SnapshotMetrics measured, Workload victim, Series cpu) {
+    return Stream.concat(
+            measured.graph().withAllCallees(victim).stream(),
+            measured.graph().allCallers(victim).stream())
+        .anyMatch(
+            one ->
+                one.namespace().equals(cpu.namespace())
+                    && one.named(cpu.object().substring("Pod/".length())));
+  }
+}
