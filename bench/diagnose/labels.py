@@ -57,6 +57,10 @@ LABELS: list[tuple[str, str, str]] = [
     ("server", "*", "db_readonly_mode"),
     ("ingress", "*", "gateway_misrouted"),
     ("scaled-to-zero", "*", "deployment_zero_replicas"),
+    ("cpu-throttled", "*", "pod_cpu_overload"),
+    ("slow", "*", "pod_network_delay"),
+    ("node-slow", "loss", "node_network_packet_loss"),
+    ("node-slow", "latency", "node_network_delay"),
 ]
 
 # The benchmark blames the application behind these objects, and else the one that suffers.
@@ -67,6 +71,8 @@ OWN_OBJECT = {
     "connection-limit",
     "server",
     "ingress",
+    "cpu-throttled",
+    "slow",
 }
 
 
@@ -85,7 +91,7 @@ def object_of(cause: Cause) -> str:
     """As the benchmark writes it: `namespace/NAME`, `node/NAME` or `app/NAME`."""
     if cause["kind"] == "quota":
         return f"namespace/{cause['namespace']}"
-    if cause["kind"] in ("node-down", "unschedulable"):
+    if cause["kind"] in ("node-down", "node-slow", "unschedulable"):
         return f"node/{name_of(cause['object'])}"
     return f"app/{name_of(cause['object' if cause['kind'] in OWN_OBJECT else 'workload'])}"
 
