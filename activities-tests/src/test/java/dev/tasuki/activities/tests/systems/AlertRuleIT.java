@@ -29,8 +29,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A real Prometheus has the rule, and the series from before and after a change. */
 final class AlertRuleIT {
   private static final String ADDRESS = "127.0.0.1:" + Ports.free();
-  private static final Instant AFTER = Instant.now().minus(Duration.ofMinutes(20));
-  private static final Instant BEFORE = AFTER.minus(Duration.ofMinutes(20));
   private static final String RULES =
       """
    groups:
@@ -39,24 +37,28 @@ final class AlertRuleIT {
          - { alert: Slow, expr: 'max by (namespace, pod) (seconds) > 0.5' }
    """;
 
+  private static Instant before;
+  private static Instant after;
   @TempDir static Path folder;
   @AutoClose static @Nullable ChildProcess server;
   @AutoClose private final SystemsFixture on = new SystemsFixture();
 
   @BeforeAll
   static void start() throws IOException, InterruptedException {
+    after = Instant.now().minus(Duration.ofMinutes(20));
+    before = after.minus(Duration.ofMinutes(20));
     PrometheusPrograms programs = NeededTool.fetch("Prometheus", ToolsCache::fetchPrometheus).get();
     String samples =
         String.join(
             "",
-            sample("shop", "fixed-a", 2, BEFORE),
-            sample("shop", "fixed-b", 0.1, AFTER),
-            sample("shop", "slow-a", 2, BEFORE),
-            sample("shop", "slow-a", 1.5, AFTER),
-            sample("shop", "silent-a", 2, BEFORE),
-            sample("shop", "well-a", 0.1, BEFORE),
-            sample("shop", "well-a", 0.1, AFTER),
-            sample("other", "fixed-a", 3, AFTER),
+            sample("shop", "fixed-a", 2, before),
+            sample("shop", "fixed-b", 0.1, after),
+            sample("shop", "slow-a", 2, before),
+            sample("shop", "slow-a", 1.5, after),
+            sample("shop", "silent-a", 2, before),
+            sample("shop", "well-a", 0.1, before),
+            sample("shop", "well-a", 0.1, after),
+            sample("other", "fixed-a", 3, after),
             "# EOF\n");
     String data = folder.resolve("data").toString();
     assertThat(
@@ -107,10 +109,10 @@ final class AlertRuleIT {
         new AlertRule(
                 MetricSources.prometheus(on.apis(), on.attempt).orElseThrow(),
                 name,
-                BEFORE,
+                before,
                 "shop",
                 of)
-            .compare(BEFORE, AFTER);
+            .compare(before, after);
 
     assertThat(
             found
