@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Cause;
+import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.KeptSeries;
 import dev.tasuki.catalogue.kubernetes.diagnosis.MeasureRecovery;
@@ -13,6 +14,7 @@ import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
+import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Read;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -21,14 +23,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Judges from a snapshot whether the harm is gone that there was at an earlier time. */
 public final class RecoveryCheck {
   private static final Duration LATELY = Duration.ofSeconds(40);
+
+  private static final Set<CauseKind> OF_THE_PAST =
+      EnumSet.of(CauseKind.MEMORY_LIMIT, CauseKind.EVICTED, CauseKind.PREEMPTED);
 
   private RecoveryCheck() {}
 
@@ -109,10 +116,15 @@ public final class RecoveryCheck {
   }
 
   private static MeasureRecovery.Output byDiagnosis(Snapshot snapshot, Diagnose.Output found) {
-    Optional<Cause> cause = found.causes().stream().filter(Cause::related).findFirst();
+    Optional<Cause> cause =
+        found.causes().stream()
+            .filter(one -> one.related() && !hasPassed(snapshot, one))
+            .findFirst();
     if (found.harmed() || cause.isPresent()) {
       Bilingual seen = found.harmed() ? found.harm() : cause.orElseThrow().summary();
-      return new MeasureRecovery.Output(false, true, "diagnosis", "", "", seen, List.of());
+      // In a whole namespace, a cause that harms nobody may have nothing to do with the change.
+      boolean remains = found.harmed() || !snapshot.asked().of().isEmpty();
+      return new MeasureRecovery.Output(false, remains, "diagnosis", "", "", seen, List.of());
     }
     List<String> unread =
         Stream.concat(
@@ -127,6 +139,18 @@ public final class RecoveryCheck {
             : Text.of("recovery.unread", Phrases.some(unread));
     return new MeasureRecovery.Output(
         unread.isEmpty(), false, "diagnosis", "", "", Bilingual.of(summary), List.of());
+  }
+
+  /** A diagnosis names a kill or an eviction for an hour, also when all pods are Ready again. */
+  private static boolean hasPassed(Snapshot snapshot, Cause cause) {
+    return OF_THE_PAST.contains(cause.kind())
+        && Workload.in(new Cluster(snapshot)).stream()
+            .anyMatch(
+                one ->
+                    one.toString().equals(cause.workload())
+                        && one.namespace().equals(snapshot.asked().namespace())
+                        && !one.lacksPods()
+                        && one.ready().size() == one.live().size());
   }
 
   /** Few roles allow every kind, but harm shows in pods and their logs. */

@@ -276,6 +276,38 @@ final class MetricRulesTest {
   }
 
   @Test
+  void anEarlierKillOfAPodThatIsReadyAgainDoesNotRemain() {
+    // No kubelet writes this: only the reason and time of a kill are added to a recording.
+    Snapshot killed =
+        Recordings.about(
+            Recordings.setting(
+                Recordings.software("shop-healthy"),
+                "Pod/cart",
+                "/status/containerStatuses/0/lastState",
+                "{'terminated':{'reason':'OOMKilled','exitCode':137,'finishedAt':'%s'}}"
+                    .formatted(Recordings.software("shop-healthy").at().minusSeconds(600))),
+            "Deployment/cart");
+    assertThat(Recordings.causes(killed)).singleElement().asString().startsWith("memory-limit");
+
+    assertThat(RecoveryCheck.of(killed, killed.at()).gone()).isTrue();
+    assertThat(
+            RecoveryCheck.of(
+                    Recordings.setting(killed, "Pod/cart", "/status/conditions", "[]"), killed.at())
+                .remains())
+        .isTrue();
+  }
+
+  @Test
+  void inAWholeNamespaceACauseWithoutHarmLeavesTheChangeNotVerified() {
+    Snapshot snapshot =
+        new MeasuredShop(1).with(MEMORY, "api", ago -> MI * (340 - 3 * ago)).snapshot();
+
+    assertThat(RecoveryCheck.of(snapshot, NOW))
+        .extracting("gone", "remains")
+        .containsExactly(false, false);
+  }
+
+  @Test
   void fastAnswersThatFailAreNoRecovery() {
     Snapshot snapshot =
         new MeasuredShop(1)
