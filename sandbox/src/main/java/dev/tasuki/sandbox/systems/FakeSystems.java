@@ -159,7 +159,9 @@ public final class FakeSystems implements AutoCloseable {
             "status",
             "ok",
             "series",
-            List.of(Map.of("tag_set", List.of("host:sandbox"), "pointlist", points))));
+            List.of(
+                Map.of(
+                    "query_index", 0, "tag_set", List.of("host:sandbox"), "pointlist", points))));
   }
 
   @Override
