@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -15,6 +16,7 @@ import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.values.json.Json;
 import io.temporal.client.WorkflowStub;
 import java.io.IOException;
 import java.net.URI;
@@ -130,6 +132,25 @@ final class CausesIT {
       eventually(() -> api("runs/" + run), "TSK520", "journal", "does not exist");
       eventually(() -> worker("/health/ready"), "the journal cannot be written");
       eventually(() -> api("runs"), "TSK520");
+      Map<String, Object> request =
+          Map.of(
+              "runbook",
+              "node-replace",
+              "mode",
+              "diagnose",
+              "target",
+              sandbox.clusterName(),
+              "parameters",
+              Map.of("node", "second"));
+      String answer =
+          sandbox
+              .api()
+              .post("/api/v1/runs", sandbox.person(DemoPerson.TARO), Json.write(request))
+              .body();
+      assertThat(answer).contains("\"warning\"");
+      StartAnswer started = Json.read(answer, StartAnswer.class);
+      temporal.client().newUntypedWorkflowStub(started.id()).terminate("only its start matters");
+      assertThat(started.warning().orElseThrow()).contains("TSK520");
       assertThat(worker("/metrics")).contains(problems("journal", 1), problems("keys.history", 0));
 
       assertThat(api("runs/" + terminated))
