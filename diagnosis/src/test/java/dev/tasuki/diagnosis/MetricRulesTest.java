@@ -154,7 +154,10 @@ final class MetricRulesTest {
   }
 
   @Test
-  void moreTrafficIsACauseOfItsOwnUnlessItIsRetries() {
+  void moreTrafficIsACauseOfItsOwnUnlessItIsRetriesOrWasServedWell() {
+    expect(
+        shop -> throttled(shop).slow(.3, "inventory").with(REQUESTS, "inventory", step(10, 15, 25)),
+        "cpu-throttled Deployment/inventory raise-cpu");
     expect(
         shop -> throttled(shop).slow(.3, "inventory").with(REQUESTS, "inventory", step(10, 5, 25)),
         "traffic Deployment/inventory set-field");

@@ -10,6 +10,8 @@ import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -26,7 +28,7 @@ final class MoreTraffic {
     Optional<Rise> more =
         measured
             .rise(workload, counted ? Signal.REQUESTS : Signal.RECEIVED)
-            .filter(rise -> rise.beganBy(suffering));
+            .filter(rise -> rise.beganBy(suffering) && !wasServedWell(rise, suffering));
     if (more.isEmpty()) {
       return Optional.empty();
     }
@@ -39,6 +41,17 @@ final class MoreTraffic {
             .because(more.get())
             .because(suffering);
     return Optional.of(suspect.fix(fix(measured, workload, more.get(), suffering)));
+  }
+
+  /**
+   * It had served that much for minutes before it began to suffer, so something else has changed.
+   */
+  private static boolean wasServedWell(Rise more, Rise suffering) {
+    Instant before = suffering.since().minus(suffering.blur());
+    Instant earlier = before.minus(Duration.ofMinutes(2));
+    double then = more.series().median(earlier, before).orElse(0);
+    return more.since().isBefore(earlier)
+        && more.series().median(suffering.since(), suffering.until()).orElse(then) < 1.2 * then;
   }
 
   private static ProposedFix fix(
