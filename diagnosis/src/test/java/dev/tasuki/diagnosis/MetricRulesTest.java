@@ -131,6 +131,18 @@ final class MetricRulesTest {
     expect(shop -> shop.with(THROTTLED, "inventory", _ -> .6).without(LATENCY));
   }
 
+  @ParameterizedTest
+  @CsvSource({"10,true", "25,false", "60,false"})
+  void moreTrafficIsRuledOutOnlyIfRequestsHaveNotRisen(double lately, boolean ruledOut) {
+    Snapshot snapshot =
+        throttled(new MeasuredShop(1))
+            .slow(.3, "inventory")
+            .with(REQUESTS, "inventory", step(10, 15, lately))
+            .snapshot();
+
+    assertThat(Diagnoser.of(snapshot).causes().getFirst().ruledOut()).hasSize(ruledOut ? 1 : 0);
+  }
+
   @Test
   void throttlingThatIsOlderThanItsSeriesIsALead() {
     Diagnose.Output found =
@@ -156,7 +168,7 @@ final class MetricRulesTest {
   @Test
   void moreTrafficIsACauseOfItsOwnUnlessItIsRetriesOrWasServedWell() {
     expect(
-        shop -> throttled(shop).slow(.3, "inventory").with(REQUESTS, "inventory", step(10, 15, 25)),
+        shop -> throttled(shop).slow(.3, "inventory").with(REQUESTS, "inventory", step(10, 15, 60)),
         "cpu-throttled Deployment/inventory raise-cpu");
     expect(
         shop -> throttled(shop).slow(.3, "inventory").with(REQUESTS, "inventory", step(10, 5, 25)),

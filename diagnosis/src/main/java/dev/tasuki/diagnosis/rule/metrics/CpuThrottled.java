@@ -4,11 +4,14 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
 import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.metrics.Rise;
+import dev.tasuki.diagnosis.metrics.Series;
 import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.rule.ProposedFix;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -105,7 +108,10 @@ final class CpuThrottled {
                         used ->
                             suspect.because(
                                 Text.of("diagnosis.uses", cpu.title(), cpu.shown(used)))));
-    if (measured.of(workload, Signal.REQUESTS).isPresent()) {
+    if (measured
+        .of(workload, Signal.REQUESTS)
+        .filter(one -> isAsBefore(one, throttled))
+        .isPresent()) {
       suspect.ruledOut(Text.of("diagnosis.not-traffic"));
     }
     return suspect
@@ -114,5 +120,16 @@ final class CpuThrottled {
             limit.isEmpty()
                 ? ProposedFix.manual(Text.of("diagnosis.throttled-advice"))
                 : ProposedFix.raiseCpu(workload, container, limit));
+  }
+
+  /** Compared with its oldest values, since noise can hide a rise. */
+  private static boolean isAsBefore(Series requests, Rise throttled) {
+    Instant began = Instant.ofEpochSecond(requests.times().getFirst());
+    double before =
+        requests
+            .median(began, began.plus(Duration.between(began, throttled.since()).dividedBy(2)))
+            .orElse(0);
+    return requests.median(throttled.since(), throttled.until()).orElse(Double.POSITIVE_INFINITY)
+        <= 1.2 * before;
   }
 }
