@@ -137,7 +137,10 @@ public record PrometheusSource(PrometheusApi api) implements MetricSource {
     List<String> counts = inputs.stream().map("count(%s)"::formatted).toList();
     Map<Integer, Double> series = values(counts, now);
     List<Integer> readable =
-        series.keySet().stream().filter(i -> series.get(i) <= MOST_SERIES).toList();
+        series.entrySet().stream()
+            .filter(counted -> counted.getValue() <= MOST_SERIES)
+            .map(Map.Entry::getKey)
+            .toList();
     Map<Integer, Double> samples =
         values(
             readable.stream()
