@@ -53,6 +53,7 @@
     <java-websocket.version>1.6.0</java-websocket.version>
     <cel.version>0.14.0</cel.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
+    <jgit.version>7.8.1.202611041320-r</jgit.version>
     <re2j.version>1.8</re2j.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <!-- What dev.cel is generated for; code generated for 3.25, as Temporal's, runs on it too, not the other way round. -->
@@ -269,6 +270,11 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.jgit</groupId>
+        <artifactId>org.eclipse.jgit</artifactId>
+        <version>${jgit.version}</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>
