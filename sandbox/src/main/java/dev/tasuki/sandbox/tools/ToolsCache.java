@@ -202,6 +202,11 @@ public final class ToolsCache {
         .orElseGet(() -> fetchedByScript("actionlint", "actionlint").resolve("actionlint"));
   }
 
+  /** Gitea, found as {@link #fetchActionlint} finds its program. */
+  public Path fetchGitea() {
+    return onPath("gitea").orElseGet(() -> fetchedByScript("gitea", "Gitea").resolve("gitea"));
+  }
+
   /** The folder of Keycloak's distribution. */
   public Path fetchKeycloak() {
     return fetchedByScript("keycloak", "Keycloak").resolve("keycloak");
@@ -289,6 +294,29 @@ public final class ToolsCache {
   /** A folder with buildah, for {@code tools/buildah/image}. */
   public Path fetchBuildah() {
     return fetchedByScript("buildah", "buildah");
+  }
+
+  /** A folder with {@code redis-server}, and in {@code lib} the libraries that it needs. */
+  public Path fetchRedis() {
+    return fetchedByScript("redis", "Redis");
+  }
+
+  /**
+   * A controller of {@code tools/controllers}, for tests: a folder with {@code bin} and {@code
+   * crds}. It is built if it is not there, which takes ten minutes or more.
+   */
+  public Path fetchController(String name) {
+    Path sources = home.resolve("tools").resolve("controllers");
+    Path build = sources.resolve("build");
+    return cache.of(
+        name,
+        List.of(build, sources.resolve(name + "/go.mod"), sources.resolve(name + "/go.sum")),
+        ready ->
+            Command.run(
+                List.of(build.toString(), ready.toString(), name),
+                environment,
+                "build " + name,
+                _ -> {}));
   }
 
   private Path fetchedByScript(String name, String title) {
