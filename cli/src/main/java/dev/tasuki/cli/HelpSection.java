@@ -48,6 +48,7 @@ import dev.tasuki.cli.run.RunsCommand;
 import dev.tasuki.cli.run.ShowCommand;
 import dev.tasuki.cli.run.SkipCommand;
 import dev.tasuki.cli.run.StartCommand;
+import dev.tasuki.cli.run.TemporaryCommand;
 import dev.tasuki.cli.run.UndoCommand;
 import dev.tasuki.values.message.Messages;
 import java.util.LinkedHashMap;
@@ -82,6 +83,7 @@ public enum HelpSection {
       AlertsCommand.class,
       BreakersCommand.class,
       LocksCommand.class,
+      TemporaryCommand.class,
       FreezesCommand.class,
       OnCallCommand.class,
       LoginCommand.class,

@@ -39,6 +39,10 @@ final class NothingUnused implements Rule {
         .definition()
         .premise()
         .forEach(guard -> read.addAll(References.ofTemplates(guard.with())));
+    subject
+        .definition()
+        .temporary()
+        .ifPresent(what -> read.addAll(References.ofTemplates(what.text())));
     for (Parameter parameter : subject.parameters(Optional.empty())) {
       unless(subject, read, "params", parameter.name(), parameter, "the parameter");
     }

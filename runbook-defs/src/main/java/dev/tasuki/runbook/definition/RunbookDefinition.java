@@ -19,6 +19,8 @@ import java.util.TreeMap;
  * @param cover locks, guards and {@code finally} of the whole body; it has no gate and no target
  * @param premise guards that say what must still be true for the run to be worth anything; read
  *     anew before approvers are asked, once they have answered, and before the first changes
+ * @param temporary the temporary measure that an open run is there to end; a template over {@code
+ *     params}
  * @param outputs name → expression, evaluated when the body reaches its end
  * @param body one phase {@code STEPS}, or the phases that the author wrote, in their fixed order
  */
@@ -36,6 +38,7 @@ public record RunbookDefinition(
     List<Trigger> triggers,
     Cover cover,
     List<GuardUse> premise,
+    Optional<Template> temporary,
     SortedMap<String, Expression> outputs,
     List<Phase> body) {
   public RunbookDefinition {
@@ -62,11 +65,12 @@ public record RunbookDefinition(
         triggers,
         otherCover,
         premise,
+        temporary,
         outputs,
         otherBody);
   }
 
-  /** One that says no premise. */
+  /** One that says no premise, and ends no temporary measure. */
   public RunbookDefinition(
       String id,
       String title,
@@ -93,6 +97,7 @@ public record RunbookDefinition(
         triggers,
         cover,
         List.of(),
+        Optional.empty(),
         outputs,
         body);
   }

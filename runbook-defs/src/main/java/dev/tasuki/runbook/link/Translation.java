@@ -23,10 +23,10 @@ import java.util.stream.IntStream;
 
 /**
  * The texts that users read of runbooks, blocks and guards, each under its key: {@code title},
- * {@code parameters.NAME}, and of steps {@code STEP.title}, {@code STEP.gate}, {@code STEP.text},
- * {@code STEP.fields.NAME}, {@code STEP.checklist.0}, {@code STEP.cases.0}, {@code STEP.message},
- * {@code STEP.status}, {@code STEP.give-up}, {@code STEP.evidence} and {@code STEP.undo}. What has
- * no translation stays as it is.
+ * {@code temporary}, {@code parameters.NAME}, and of steps {@code STEP.title}, {@code STEP.gate},
+ * {@code STEP.text}, {@code STEP.fields.NAME}, {@code STEP.checklist.0}, {@code STEP.cases.0},
+ * {@code STEP.message}, {@code STEP.status}, {@code STEP.give-up}, {@code STEP.evidence} and {@code
+ * STEP.undo}. What has no translation stays as it is.
  */
 public final class Translation {
   private final Function<String, SortedMap<String, String>> texts;
@@ -110,6 +110,7 @@ public final class Translation {
           d.triggers(),
           cover(d.cover()),
           d.premise(),
+          template("temporary", d.temporary()),
           d.outputs(),
           body(d));
     }

@@ -80,6 +80,7 @@ final class TypedInputs extends Rewriting {
             triggers,
             cover,
             premise,
+            before.temporary(),
             before.outputs(),
             body);
     sources.same(after, before);

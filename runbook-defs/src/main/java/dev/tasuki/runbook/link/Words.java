@@ -56,6 +56,7 @@ public final class Words {
         d.triggers(),
         file.cover(d.cover()),
         d.premise(),
+        d.temporary(),
         file.values(d.outputs()),
         file.body(d));
   }

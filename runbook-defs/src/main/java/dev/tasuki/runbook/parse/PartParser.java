@@ -35,6 +35,7 @@ final class PartParser {
           "lock",
           "guards",
           "premise",
+          "temporary",
           "finally",
           "on-failure",
           "preflight",

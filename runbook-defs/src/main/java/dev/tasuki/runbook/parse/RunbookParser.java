@@ -10,6 +10,7 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.parse.step.CoverParser;
 import dev.tasuki.runbook.parse.step.StepParser;
@@ -64,6 +65,7 @@ final class RunbookParser {
     CoverParser covers = new CoverParser(steps);
     Cover cover = covers.ofBody(top);
     List<GuardUse> premise = covers.guards(top, "premise");
+    Optional<Template> temporary = top.text("temporary").map(Template::new);
     SortedMap<String, Expression> outputs =
         ValueParser.expressions(file, top.entries("outputs"), "the output");
     top.done();
@@ -81,6 +83,7 @@ final class RunbookParser {
             triggers,
             cover,
             premise,
+            temporary,
             outputs,
             body);
     file.sources.put(definition, root);

@@ -100,6 +100,10 @@ final class LanguageSchema {
         list(
             "Guards that say what must still be true. Read before approvers are asked, once they have answered, and before the first changes; if one fails, the run ends as no-action.",
             ref("guardUse")));
+    keys.put(
+        "temporary",
+        text(
+            "The temporary measure that an open run is there to end, as tasuki temporary lists it. It reads only params."));
     keys.put("finally", list(StepKey.FINALLY.meaning(), ref("step")));
     keys.put("on-failure", word("The default of all steps.", Keywords.ON_FAILURE.keySet()));
     keys.put("outputs", StepSchema.expressions("Evaluated when the body reaches its end."));

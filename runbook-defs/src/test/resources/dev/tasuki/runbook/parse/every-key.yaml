@@ -11,6 +11,7 @@ guards:
   - node-fleet: { atMost: 2 }
 premise:
   - node-not-ready: { node: "${params.name}" }
+temporary: ${params.name} is paused
 on-failure: undo
 parameters:
   name: { type: name, description: A workload }

@@ -36,7 +36,7 @@ final class RunOptions {
         .setStaticSummary(Bounded.line(runbook.title() + " · " + start.target().name(), SUMMARY))
         .setStaticDetails(details(runbook, start, Messages.of(RunOptions.class, language)))
         .setTypedSearchAttributes(attributes)
-        .setMemo(RunMemo.of(start))
+        .setMemo(RunMemo.of(runbook, start))
         .build();
   }
 

@@ -7,6 +7,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.LockSummary;
 import dev.tasuki.protocol.api.LockSummary.Standing;
 import dev.tasuki.protocol.api.SwitchesAnswer;
+import dev.tasuki.protocol.api.TemporaryMeasure;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.breaker.Breaker;
@@ -200,6 +201,12 @@ public final class RunViewers {
                     lock.settled()))
         .filter(lock -> namesARun(lock) || mayView(person, "", lock.key().split("/", -1)[0]))
         .toList();
+  }
+
+  /** What a measure's run waits for may name a run that its reader may not view. */
+  public List<TemporaryMeasure> measures(Person person, List<TemporaryMeasure> all) {
+    String json = Json.write(all);
+    return List.of(Json.read(text(viewing(person, json), json), TemporaryMeasure[].class));
   }
 
   private static boolean namesARun(LockSummary lock) {

@@ -310,6 +310,26 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/SignInLink" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/temporary:
+    get:
+      operationId: listTemporaryMeasures
+      summary: What is still paused, pinned or bypassed, the oldest first, 100 a page
+      parameters:
+        - { name: page, in: query, schema: { type: integer, minimum: 1, maximum: 1000, default: 1 } }
+      responses:
+        "200":
+          description: Each measure, with the open run that is there to end it
+          headers:
+            Tasuki-Next-Page:
+              description: The number of the next page, if there is one.
+              schema: { type: integer }
+            Tasuki-Left-Out:
+              description: The number of omitted entries, if the list is truncated.
+              schema: { type: integer }
+          content:
+            application/json:
+              schema: { type: array, items: { $ref: "#/components/schemas/TemporaryMeasure" } }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/locks:
     get:
       operationId: listLocks
@@ -1328,6 +1348,19 @@ components:
         clickId: { $ref: "#/components/schemas/ClickId" }
         fields: { type: object, additionalProperties: true, description: "For retry: inputs that change, name to value. For done: fields of the answer that later steps read. Text as it is typed is read as the type." }
         proof: { type: string, maxLength: 300, description: "For done: evidence, such as a ticket or a URL. Required unless the outcome of the step was unknown." }
+    TemporaryMeasure:
+      type: object
+      properties:
+        what: { type: string, description: "What is temporary, in the language of the run." }
+        target: { type: string }
+        since: { type: string, format: date-time, description: "When the run was started." }
+        owner: { type: string, description: "The group that owns the runbook." }
+        requester: { type: string }
+        run: { type: string }
+        runbook: { type: string }
+        state: { type: string }
+        now: { type: string, description: "What the run does or waits for." }
+        nowText: { $ref: "#/components/schemas/Text" }
     LockSummary:
       type: object
       properties:

@@ -37,6 +37,7 @@ import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.api.SwitchesAnswer;
 import dev.tasuki.protocol.api.TakeRequest;
+import dev.tasuki.protocol.api.TemporaryMeasure;
 import dev.tasuki.protocol.api.login.LoginIssuer;
 import dev.tasuki.protocol.api.login.SessionAnswer;
 import dev.tasuki.protocol.api.login.SignInLink;
@@ -114,6 +115,7 @@ final class SchemaNames {
           entry(ReviewRequest.class, "ReviewRequest"),
           entry(TakeRequest.class, "TakeLockRequest"),
           entry(CloseRequest.class, "CloseBreakerRequest"),
+          entry(TemporaryMeasure.class, "TemporaryMeasure"),
           entry(LockSummary.class, "LockSummary"),
           entry(LockSummary.Standing.class, "LockStanding"),
           entry(Breaker.class, "Breaker"),

@@ -126,7 +126,7 @@ final class ChildRuns {
         .setCancellationType(ChildWorkflowCancellationType.WAIT_CANCELLATION_COMPLETED)
         .setStaticSummary(order.summary())
         .setTypedSearchAttributes(attributes)
-        .setMemo(RunMemo.of(start))
+        .setMemo(RunMemo.of(order.runbook().definition(), start))
         .build();
   }
 }

@@ -78,7 +78,7 @@ final class Continuations {
                             tags.following(interpreter.memory())
                                 .attributes(interpreter.view().state()))
                     .orElseGet(Workflow::getTypedSearchAttributes))
-            .setMemo(RunMemo.of(input.start().body()))
+            .setMemo(RunMemo.of(input.runbook().definition(), input.start().body()))
             .build(),
         input.goingOn(
             new Carried(interpreter.memory(), Lineages.forNext(interpreter.lineage()), messages)));

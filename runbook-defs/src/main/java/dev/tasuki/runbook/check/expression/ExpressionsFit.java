@@ -26,6 +26,7 @@ public final class ExpressionsFit implements Rule {
     Part top = new Part(subject, definition);
     PlacedStep whole = subject.outline().whole();
     top.cover(definition.cover(), subject.scopes().of(whole));
+    top.text(subject.scopes().ofParameters(whole), "temporary");
     definition
         .outputs()
         .keySet()

@@ -67,6 +67,18 @@ public final class StepScopes {
     return new Scope(Optional.empty(), references -> variables);
   }
 
+  /** The key {@code temporary} sees nothing but the parameters, which are known at the start. */
+  Scope ofParameters(PlacedStep whole) {
+    Reader reader = new Reader(whole, false);
+    return new Scope(
+        Optional.of(reader),
+        references -> {
+          SortedMap<String, ValueType> variables = variables(reader, references);
+          variables.keySet().retainAll(List.of("params"));
+          return variables;
+        });
+  }
+
   /** What a step's own keys see; not {@code with}. */
   public Scope of(PlacedStep placed) {
     return timed(new Reader(placed, false));

@@ -49,7 +49,10 @@ public final class UnknownVariable {
       case "now" ->
           Optional.of("inputs see no clock, so that a repeat is the same; freeze it by \"set\"");
       case "params", "steps", "state", "failure", "vars", "run", "target" ->
-          Optional.of("a trigger sees nothing but \"alert\"");
+          Optional.of(
+              scope.reader().isPresent()
+                  ? "\"temporary\" sees nothing but \"params\""
+                  : "a trigger sees nothing but \"alert\"");
       default -> {
         if (subject.parameters(scope.frame()).stream().anyMatch(p -> p.name().equals(name))) {
           yield Optional.of("write \"params." + name + "\"");

@@ -68,6 +68,16 @@ public record ListedRun(WorkflowExecutionMetadata run) {
     return memo(RunMemo.INCIDENT);
   }
 
+  /** The temporary measure that the run is there to end. */
+  Optional<String> temporary() {
+    return memo(RunMemo.TEMPORARY);
+  }
+
+  /** The group that owns the runbook; known only of a run that ends a temporary measure. */
+  String owner() {
+    return memo(RunMemo.OWNER).orElse("");
+  }
+
   public String target() {
     return said(RunMemo.TARGET, RunAttributes.TARGET).orElse("");
   }

@@ -1,8 +1,15 @@
 package dev.tasuki.workflows.run.memo;
 
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runbook.definition.RunbookDefinition;
+import dev.tasuki.runbook.expression.Bindings;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.IncidentWorkflow;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,9 +62,17 @@ public final class RunMemo {
   /** The only group that may know of the run. */
   public static final String RESTRICTED = IncidentWorkflow.RESTRICTED;
 
+  /** The temporary measure that the run is there to end; only of a run in mode execute. */
+  public static final String TEMPORARY = "temporary";
+
+  /** The group that owns the runbook of such a run. */
+  public static final String OWNER = "owner";
+
+  private static final int MEASURE_CHARACTERS = 300;
+
   private RunMemo() {}
 
-  public static Map<String, Object> of(StartRecord start) {
+  public static Map<String, Object> of(RunbookDefinition runbook, StartRecord start) {
     Map<String, Object> memo = new TreeMap<>();
     memo.put(DIGEST, start.definitionDigest());
     memo.put(STARTED, start.at().toString());
@@ -78,6 +93,23 @@ public final class RunMemo {
               memo.put(ALERT, Json.digestOfText(alert.identity()));
               memo.put(ALERT_SINCE, alert.since().toString());
             });
+    if (runbook.temporary().isPresent() && start.mode() == Mode.EXECUTE) {
+      memo.put(
+          TEMPORARY,
+          Text.literal(measure(runbook, start)).oneLine().cut(MEASURE_CHARACTERS).english());
+      memo.put(OWNER, runbook.owner());
+    }
     return memo;
+  }
+
+  private static String measure(RunbookDefinition runbook, StartRecord start) {
+    try {
+      Bindings parameters =
+          Bindings.of(Map.of("params", ParameterValues.bind(runbook, start.parameters())));
+      return Expressions.report(runbook.temporary().orElseThrow(), parameters);
+    } catch (RunbookException e) {
+      // A text without a value must not keep the run from starting, or from being listed.
+      return runbook.title() + " (" + e.error().id() + ")";
+    }
   }
 }
