@@ -33,6 +33,7 @@ import dev.tasuki.activities.kubernetes.container.PodLogsHandler;
 import dev.tasuki.activities.kubernetes.container.PodWorks;
 import dev.tasuki.activities.kubernetes.container.RunJobHandler;
 import dev.tasuki.activities.kubernetes.container.ToolJob;
+import dev.tasuki.activities.kubernetes.control.ControllersHandler;
 import dev.tasuki.activities.kubernetes.drain.DrainNodeHandler;
 import dev.tasuki.activities.kubernetes.drain.DrainPlanHandler;
 import dev.tasuki.activities.kubernetes.helm.HelmHistoryHandler;
@@ -101,6 +102,7 @@ public final class ShippedHandlers {
             new ApplyObjectHandler(clusters),
             new CallAwsHandler(aws, awsSecrets, clock),
             new CheckMeshHandler(tool),
+            new ControllersHandler(clusters),
             new CordonNodeHandler(clusters),
             new DebugHandler(clusters, works),
             new DecideCsrHandler(clusters, clock),

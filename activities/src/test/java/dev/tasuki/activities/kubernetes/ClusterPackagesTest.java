@@ -25,6 +25,7 @@ class ClusterPackagesTest {
   private static final String VIEW = "kubernetes.view";
   private static final String READ = "kubernetes.read";
   private static final String OBJECT = "kubernetes.object";
+  private static final String CONTROL = "kubernetes.control";
   private static final String NODE = "kubernetes.node";
   private static final String CONTAINER = "kubernetes.container";
 
@@ -41,7 +42,8 @@ class ClusterPackagesTest {
               Map.entry(ACCESS, Set.of()),
               Map.entry(VIEW, Set.of()),
               Map.entry(READ, Set.of(ACCESS, VIEW)),
-              Map.entry(OBJECT, Set.of(ACCESS, VIEW, READ)),
+              Map.entry(CONTROL, Set.of(ACCESS, VIEW, READ)),
+              Map.entry(OBJECT, Set.of(ACCESS, VIEW, READ, CONTROL)),
               Map.entry(NODE, Set.of(ACCESS, VIEW, OBJECT)),
               Map.entry(DRAIN, Set.of(ACCESS, VIEW, READ, OBJECT, NODE)),
               Map.entry(POD, Set.of(ACCESS, VIEW, READ, OBJECT)),
@@ -49,7 +51,7 @@ class ClusterPackagesTest {
               Map.entry(CONTAINER, Set.of(ACCESS, VIEW, READ, OBJECT)),
               Map.entry(CERTIFICATE, Set.of()),
               Map.entry(ENTRY, Set.of(ACCESS, VIEW, READ, OBJECT, CERTIFICATE)),
-              Map.entry("kubernetes.argocd", Set.of(ACCESS, VIEW, OBJECT)),
+              Map.entry("kubernetes.argocd", Set.of(ACCESS, VIEW, OBJECT, CONTROL)),
               Map.entry("aws", Set.of("aws.limit", "aws.sdk", ACCESS, AWS_CALL, NODE, VIEW)),
               Map.entry(AWS_ACTION, Set.of(AWS_CALL)),
               Map.entry("aws.action.ec2", Set.of(AWS_ACTION, AWS_CALL)),

@@ -62,6 +62,7 @@ final class Bundles {
           "capacity",
           "console",
           "diagnosis",
+          "gitops",
           "kubeconfig",
           "temporal",
           "effects",

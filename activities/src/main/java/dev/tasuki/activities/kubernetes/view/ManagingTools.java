@@ -13,6 +13,11 @@ public final class ManagingTools {
     if (!owner.isEmpty() || writtenBy(object, "rollouts-controller")) {
       return by("controller", owner.isEmpty() ? "Argo Rollouts" : owner, "");
     }
+    return deployer(object);
+  }
+
+  /** What deploys it, whoever owns it. */
+  public static ManagedBy deployer(HasMetadata object) {
     String application = application(object);
     if (!application.isEmpty()) {
       // Outside of Argo CD's own namespace it is NAMESPACE_NAME.

@@ -1,0 +1,75 @@
+package dev.tasuki.activities.kubernetes.control;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.read.ApiPaths;
+import dev.tasuki.activities.kubernetes.read.ObjectReads;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.gitops.FindControllers;
+import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Tells a runbook who else controls a field. */
+public record ControllersHandler(KubernetesClients clients)
+    implements ReadingHandler<FindControllers.Input, FindControllers.Output> {
+  @Override
+  public FindControllers.Output read(FindControllers.Input input, Attempt attempt) {
+    KubernetesClient client = clients.reading(attempt.call());
+    Controllers controllers = new Controllers(client, input.argoNamespace());
+    Control control =
+        controllers.of(
+            object(client, input.apiVersion(), input.kind(), input.namespace(), input.name()),
+            input.field());
+    Optional<Controller> first = control.chain().stream().findFirst();
+    Optional<Control> againstPause =
+        first
+            .filter(one -> one.kind().equals(Controller.APPLICATION))
+            .flatMap(one -> controllers.againstPause(one.object()));
+    return new FindControllers.Output(
+        control.reverts(),
+        first.map(one -> one.tool().word()).orElse(""),
+        first.map(Controller::kind).orElse(""),
+        first.map(Controller::namespace).orElse(""),
+        first.map(Controller::name).orElse(""),
+        control.chain().stream().map(Controller::shown).toList(),
+        first.filter(one -> one.kind().equals(Controller.APPLICATION)).isPresent()
+            && againstPause.isEmpty(),
+        Bilingual.of(
+            Text.join(
+                " ",
+                Stream.concat(
+                        control.notice().stream(), againstPause.map(Control::whyNoPause).stream())
+                    .toList())));
+  }
+
+  /**
+   * An object of any kind.
+   *
+   * @param apiVersion empty for a kind of Kubernetes itself
+   */
+  public static JsonNode object(
+      KubernetesClient client, String apiVersion, String kind, String namespace, String name) {
+    String version =
+        apiVersion.isEmpty()
+            ? ReviewedKinds.find(kind)
+                .orElseThrow(
+                    () ->
+                        new RunbookException(
+                            RunbookError.INPUT_INVALID, Text.of("control.needs-version", kind)))
+                .apiVersion()
+            : apiVersion;
+    return new ObjectReads(client)
+        .get(ApiPaths.definition(client, version, kind), namespace, name)
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.TARGET_NOT_FOUND, Text.of("control.no-object", kind, name)));
+  }
+}
