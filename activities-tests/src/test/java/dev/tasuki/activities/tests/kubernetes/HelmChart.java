@@ -32,15 +32,15 @@ record HelmChart(Path folder) {
    */
   ProgramOutput template(String namespace, List<Path> values) throws IOException {
     List<String> command =
-        new ArrayList<>(
-            List.of(
-                Held.HELM.get().toString(),
-                "template",
-                "tasuki",
-                CHART.toString(),
-                "--namespace",
-                namespace));
+        new ArrayList<>(List.of("template", "tasuki", CHART.toString(), "--namespace", namespace));
     values.forEach(file -> command.addAll(List.of("--values", file.toString())));
+    return helm(command);
+  }
+
+  /** Runs the real Helm, which keeps its own files in the folder. */
+  ProgramOutput helm(List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of(Held.HELM.get().toString()));
+    command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
     for (String variable : List.of("HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME")) {
       builder.environment().put(variable, folder.resolve("helm").toString());

@@ -2,6 +2,8 @@ package dev.tasuki.activities.kubernetes.mesh;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.mesh.RouteKind.Backend;
+import dev.tasuki.activities.kubernetes.object.ChangedFields;
+import dev.tasuki.activities.kubernetes.object.FieldHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
@@ -21,16 +23,27 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Sets weights that follow from the input alone, so that a repeat moves nothing twice. */
-public record ShiftRouteHandler(KubernetesClients clients) implements ObjectHandler<Input, Output> {
+public record ShiftRouteHandler(KubernetesClients clients)
+    implements ObjectHandler<Input, Output>, FieldHandler<Input, Output> {
+  @Override
+  public ChangedFields changes(Input input) {
+    RouteKind kind = kind(input);
+    String name = input.route().split("/", 2)[1];
+    return ChangedFields.of(
+        new ObjectPlace(kind.apiVersion, kind.kind, input.namespace(), name),
+        kind == RouteKind.ISTIO ? "/spec/http" : "/spec/rules");
+  }
+
+  private static RouteKind kind(Input input) {
+    return input.route().startsWith(RouteKind.ISTIO.kind + "/")
+        ? RouteKind.ISTIO
+        : RouteKind.GATEWAY;
+  }
+
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
-    String[] name = input.route().split("/", 2);
-    RouteKind kind = name[0].equals(RouteKind.ISTIO.kind) ? RouteKind.ISTIO : RouteKind.GATEWAY;
-    OneObject route =
-        new OneObject(
-            clients,
-            attempt,
-            new ObjectPlace(kind.apiVersion, kind.kind, input.namespace(), name[1]));
+    RouteKind kind = kind(input);
+    OneObject route = new OneObject(clients, attempt, changes(input).place());
     GenericKubernetesResource read = route.getToChange(contract().name());
     List<Backend> backends = kind.backends(read);
     List<Long> wanted = wanted(input, backends);

@@ -4,6 +4,7 @@ import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.view.ObjectDifferences;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.catalogue.ContractFacts;
@@ -25,7 +26,7 @@ import java.util.TreeMap;
 
 /** Makes an object be as a manifest says. */
 public record ApplyObjectHandler(KubernetesClients clients)
-    implements ObjectHandler<Input, Output> {
+    implements ObjectHandler<Input, Output>, FieldHandler<Input, Output> {
   private static final String CREATES = "there is none; it is made";
   private static final int MOST_TAKEN = 100;
   private static final String UID = "uid";
@@ -42,7 +43,8 @@ public record ApplyObjectHandler(KubernetesClients clients)
       Optional<GenericKubernetesResource> found,
       SortedMap<String, Object> manifest,
       List<String> fields,
-      List<Ownership> taken) {
+      List<Ownership> taken,
+      boolean force) {
     SortedMap<String, Object> facts() {
       SortedMap<String, Object> facts = new TreeMap<>();
       facts.put(
@@ -66,6 +68,11 @@ public record ApplyObjectHandler(KubernetesClients clients)
   }
 
   @Override
+  public ChangedFields changes(Input input) {
+    return ChangedFields.of(place(input), input.manifest());
+  }
+
+  @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     Plan plan = plan(input, attempt);
     List<Text> effects = effects(input, plan);
@@ -84,7 +91,7 @@ public record ApplyObjectHandler(KubernetesClients clients)
           attempt.progress(
               Map.of(
                   UID, plan.uid(), "line", "makes %s as wanted".formatted(place(input).shown())));
-          return output(plan, plan.object().apply(plan.manifest(), !plan.taken().isEmpty()));
+          return output(plan, plan.object().apply(plan.manifest(), plan.force()));
         });
   }
 
@@ -135,6 +142,17 @@ public record ApplyObjectHandler(KubernetesClients clients)
   }
 
   @Override
+  public Output atVersion(Output output, String resourceVersion) {
+    return new Output(
+        output.changed(),
+        output.created(),
+        output.uid(),
+        output.resourceVersionBefore(),
+        resourceVersion,
+        output.takenOver());
+  }
+
+  @Override
   public ContractFacts facts(Input input, Attempt attempt) {
     return place(input).facts(contract(), input.apiVersion());
   }
@@ -151,6 +169,7 @@ public record ApplyObjectHandler(KubernetesClients clients)
     Optional<GenericKubernetesResource> found = object.findToChange(contract().name());
     SortedMap<String, Object> manifest = manifest(place, input, found);
     List<Ownership> taken = List.of();
+    boolean force = false;
     GenericKubernetesResource then;
     try {
       then = object.rehearseApply(manifest, false);
@@ -159,20 +178,35 @@ public record ApplyObjectHandler(KubernetesClients clients)
       if (taken.isEmpty()) {
         throw e;
       }
-      if (!input.force()) {
+      force = true;
+      then = object.rehearseApply(manifest, true);
+      if (found.isPresent() && takesItsOwnBack(found.get(), then, taken, input, attempt)) {
+        taken = List.of();
+      } else if (!input.force()) {
         throw conflict(input, taken, Text.of("apply.use-force"));
       }
       if (taken.size() > MOST_TAKEN) {
         throw conflict(input, taken, Text.of("apply.too-many", MOST_TAKEN));
       }
-      then = object.rehearseApply(manifest, true);
     }
     if (found.isPresent()) {
       new RunProtections(found.get(), place, attempt).checkChange(then);
     }
     List<String> fields =
         found.isPresent() ? ObjectDifferences.between(found.get(), then) : List.of(CREATES);
-    return new Plan(object, found, manifest, fields, fields.isEmpty() ? List.of() : taken);
+    return new Plan(object, found, manifest, fields, fields.isEmpty() ? List.of() : taken, force);
+  }
+
+  private static boolean takesItsOwnBack(
+      GenericKubernetesResource found,
+      GenericKubernetesResource forced,
+      List<Ownership> taken,
+      Input input,
+      Attempt attempt) {
+    return HelmFields.of(found)
+        .filter(
+            helm -> new HandedBackMark(found, helm, attempt).covers(taken, forced, input.force()))
+        .isPresent();
   }
 
   private static SortedMap<String, Object> manifest(

@@ -17,13 +17,18 @@ import java.util.Map;
 
 /** Changes fields of an object. */
 public record PatchObjectHandler(KubernetesClients clients)
-    implements ObjectHandler<Input, Output> {
+    implements ObjectHandler<Input, Output>, FieldHandler<Input, Output> {
 
   /** What would be done: the object as it is, and the fields of it that change. */
   private record Plan(OneObject object, GenericKubernetesResource found, List<String> fields) {
     Map<String, Object> facts() {
       return Map.of(PatchObject.UID, found.getMetadata().getUid(), PatchObject.FIELDS, fields);
     }
+  }
+
+  @Override
+  public ChangedFields changes(Input input) {
+    return ChangedFields.of(place(input), input.patch());
   }
 
   @Override
@@ -59,6 +64,12 @@ public record PatchObjectHandler(KubernetesClients clients)
         after.getMetadata().getUid(),
         before.getMetadata().getResourceVersion(),
         after.getMetadata().getResourceVersion());
+  }
+
+  @Override
+  public Output atVersion(Output output, String resourceVersion) {
+    return new Output(
+        output.changed(), output.uid(), output.resourceVersionBefore(), resourceVersion);
   }
 
   @Override

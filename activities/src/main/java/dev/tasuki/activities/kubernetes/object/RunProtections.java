@@ -109,6 +109,8 @@ final class RunProtections {
             .noneMatch(
                 entry ->
                     entry.path("manager").asText().equals(OneObject.FIELD_MANAGER)
+                        // Tasuki hands a field of a chart back to Helm.
+                        || HelmFields.isHelm(entry)
                         || entry
                             .at("/fieldsV1/f:metadata/f:annotations")
                             .has("f:" + protection.annotation()));

@@ -26,15 +26,22 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Replaces or removes one field, if nobody else has changed it. */
-public record SetFieldHandler(KubernetesClients clients) implements ObjectHandler<Input, Output> {
+public record SetFieldHandler(KubernetesClients clients)
+    implements ObjectHandler<Input, Output>, FieldHandler<Input, Output> {
+
+  @Override
+  public ChangedFields changes(Input input) {
+    return ChangedFields.of(
+        ObjectPlace.given(contract().name(), "", input.kind(), input.namespace(), input.name()),
+        input.field());
+  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     String action = contract().name();
     JsonNode from = value("from", input.from());
     JsonNode to = value("to", input.to());
-    ObjectPlace place =
-        ObjectPlace.given(action, "", input.kind(), input.namespace(), input.name());
+    ObjectPlace place = changes(input).place();
     OneObject object = new OneObject(clients, attempt, place);
     GenericKubernetesResource found = object.getToChange(action);
     String uid = found.getMetadata().getUid();

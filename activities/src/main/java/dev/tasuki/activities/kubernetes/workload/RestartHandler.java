@@ -1,6 +1,8 @@
 package dev.tasuki.activities.kubernetes.workload;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.object.ChangedFields;
+import dev.tasuki.activities.kubernetes.object.FieldHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.ProtectedObjects;
@@ -9,8 +11,8 @@ import dev.tasuki.activities.kubernetes.object.RunMark;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.activity.PreparingHandler;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.workload.Restart;
 import dev.tasuki.catalogue.kubernetes.workload.Restart.Input;
@@ -30,12 +32,19 @@ import java.util.Optional;
 
 /** Replaces the pods of a workload without giving up those that serve for ones that fail. */
 public record RestartHandler(KubernetesClients clients, InstantSource clock)
-    implements PreparingHandler<Input, Output> {
+    implements FieldHandler<Input, Output> {
+
+  @Override
+  public ChangedFields changes(Input input) {
+    return ChangedFields.of(
+        Workloads.place(contract().name(), input.kind(), input.namespace(), input.name()),
+        Workloads.RESTART_STAMP);
+  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     String action = contract().name();
-    ObjectPlace place = Workloads.place(action, input.kind(), input.namespace(), input.name());
+    ObjectPlace place = changes(input).place();
     OneObject workload = new OneObject(clients, attempt, place);
     WorkloadPods pods =
         WorkloadPods.of(clients.reading(attempt.call()), workload.getToChange(action));

@@ -1,13 +1,16 @@
 package dev.tasuki.activities.kubernetes.workload;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.object.ChangedFields;
 import dev.tasuki.activities.kubernetes.object.Effects;
+import dev.tasuki.activities.kubernetes.object.FieldHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout.Input;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout.Output;
@@ -20,7 +23,16 @@ import java.util.List;
 
 /** Restarts, rolls back, pauses and resumes a workload. */
 public record RolloutHandler(KubernetesClients clients, InstantSource clock)
-    implements ObjectHandler<Input, Output> {
+    implements ObjectHandler<Input, Output>, FieldHandler<Input, Output> {
+
+  @Override
+  public ChangedFields changes(Input input) {
+    return switch (input.op()) {
+      case "undo" -> new ChangedFields(place(input), List.of("/spec/template"), true);
+      case "restart" -> ChangedFields.of(place(input), Workloads.RESTART_STAMP);
+      default -> ChangedFields.of(place(input), "/spec/paused");
+    };
+  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

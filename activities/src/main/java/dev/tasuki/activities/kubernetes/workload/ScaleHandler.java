@@ -1,6 +1,8 @@
 package dev.tasuki.activities.kubernetes.workload;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.object.ChangedFields;
+import dev.tasuki.activities.kubernetes.object.FieldHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
@@ -24,8 +26,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Sets the replicas of a workload by its scale. */
-public record ScaleHandler(KubernetesClients clients) implements ObjectHandler<Input, Output> {
+public record ScaleHandler(KubernetesClients clients)
+    implements ObjectHandler<Input, Output>, FieldHandler<Input, Output> {
   private static final String PREVIOUS = "previous";
+
+  @Override
+  public ChangedFields changes(Input input) {
+    return ChangedFields.of(place(input), "/spec/replicas");
+  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

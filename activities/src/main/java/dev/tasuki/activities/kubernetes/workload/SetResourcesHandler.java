@@ -1,7 +1,9 @@
 package dev.tasuki.activities.kubernetes.workload;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.object.ChangedFields;
 import dev.tasuki.activities.kubernetes.object.Effects;
+import dev.tasuki.activities.kubernetes.object.FieldHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
@@ -11,6 +13,7 @@ import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.PodFields;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources;
@@ -35,10 +38,16 @@ import java.util.TreeMap;
 
 /** Sets what a container of a workload requests and may use: in its template, or in its pods. */
 public record SetResourcesHandler(KubernetesClients clients, InstantSource clock)
-    implements ObjectHandler<Input, Output> {
+    implements ObjectHandler<Input, Output>, FieldHandler<Input, Output> {
   private static final String BEFORE = "before";
   private static final int PODS = 500;
   private static final int SHOWN = 10;
+
+  @Override
+  public ChangedFields changes(Input input) {
+    List<String> fields = input.inPlace() ? List.of() : List.of("/spec/template/spec/containers");
+    return new ChangedFields(place(input), fields, false);
+  }
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {

@@ -5,6 +5,7 @@ import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.catalogue.kubernetes.Kind;
+import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
@@ -16,6 +17,10 @@ import java.util.stream.Stream;
 
 /** What all handlers of workloads read of them. */
 final class Workloads {
+  /** The field that a restart changes, as a JSON pointer. */
+  static final String RESTART_STAMP =
+      "/spec/template/metadata/annotations/" + Rollout.RESTARTED_BY.replace("/", "~1");
+
   private Workloads() {}
 
   static ObjectPlace place(String action, String kind, String namespace, String name) {

@@ -1,0 +1,182 @@
+package dev.tasuki.activities.kubernetes.object;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.view.Tree;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.trust.Proven;
+import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives the fields that an attempt has changed back to Helm, by a second request that changes no
+ * value.
+ *
+ * <p>The change itself erases what Helm owned. That is therefore noted before the first request,
+ * and goes with the heartbeats to the attempt that follows a lost one.
+ */
+final class HandBack {
+  private static final Logger LOG = LoggerFactory.getLogger(HandBack.class);
+  private static final String NOTE = "helmOwned";
+
+  /** A heartbeat stays small. Fields beyond these are released instead of given back. */
+  private static final int MOST_NOTED = 2_000;
+
+  private static final Set<Integer> REFUSALS = Set.of(400, 403, 404, 409, 422);
+
+  private final KubernetesClients clients;
+  private final Attempt attempt;
+  private final Supplier<ChangedFields> changes;
+  private final Set<String> helmOwned;
+  private boolean noted;
+
+  HandBack(KubernetesClients clients, Attempt attempt, Supplier<ChangedFields> changes) {
+    this.clients = clients;
+    this.attempt = attempt;
+    this.changes = changes;
+    this.helmOwned = new TreeSet<>(Tree.texts(attempt.lastProgress(), NOTE));
+  }
+
+  /**
+   * Acts, and hands back what has changed, also if the action then fails.
+   *
+   * @param atVersion gives the outcome the resource version that the second request has left
+   */
+  <T> T around(Function<Attempt, T> action, BiFunction<T, String, T> atVersion) {
+    T outcome;
+    try {
+      outcome = action.apply(new Noting());
+    } catch (RuntimeException failure) {
+      afterFailure(failure);
+      throw failure;
+    }
+    // An object that was seen before the change and is not Helm's needs no second read.
+    if (noted && helmOwned.isEmpty()) {
+      return outcome;
+    }
+    return handBack()
+        .map(after -> atVersion.apply(outcome, after.getMetadata().getResourceVersion()))
+        .orElse(outcome);
+  }
+
+  private void afterFailure(RuntimeException failure) {
+    if (helmOwned.isEmpty()) {
+      return;
+    }
+    try {
+      var _ = handBack();
+    } catch (RuntimeException second) {
+      failure.addSuppressed(second);
+    }
+  }
+
+  /** A refusal does not fail the step, whose change has been made. Any other failure repeats it. */
+  private Optional<GenericKubernetesResource> handBack() {
+    ChangedFields changed = changes.get();
+    if (changed.pointers().isEmpty()) {
+      return Optional.empty();
+    }
+    OneObject object = new OneObject(clients, attempt, changed.place());
+    try {
+      return Conflicts.readAgain(
+          attempt, () -> object.find().flatMap(found -> send(object, found, changed.rollback())));
+    } catch (KubernetesClientException e) {
+      if (!REFUSALS.contains(e.getCode())) {
+        throw e;
+      }
+      String line = Text.of("helm.not-handed-back", changed.place().shown(), e.getCode()).english();
+      LOG.warn("{}: {}", attempt.call().run().workflowId(), line);
+      Map<String, Object> progress = new TreeMap<>(attempt.lastProgress());
+      progress.put("line", line);
+      attempt.progress(progress);
+      return Optional.empty();
+    }
+  }
+
+  private Optional<GenericKubernetesResource> send(
+      OneObject object, GenericKubernetesResource found, boolean rollback) {
+    Optional<HelmFields> helm = HelmFields.of(found);
+    Optional<List<JsonNode>> entries =
+        helm.flatMap(fields -> fields.handedBack(helmOwned, rollback));
+    if (entries.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, Object> metadata = new TreeMap<>(Map.of("managedFields", entries.get()));
+    Set<String> applied = helm.orElseThrow().appliedByTasuki(helmOwned);
+    if (!applied.isEmpty()) {
+      String mark = new HandedBackMark(found, helm.orElseThrow(), attempt).with(applied);
+      metadata.put("annotations", Map.of(HandedBackMark.ANNOTATION, mark));
+    }
+    return Optional.of(object.merge(found, Map.of("metadata", metadata), ""));
+  }
+
+  /** The attempt as the handler sees it, which adds the note to whatever the handler notes. */
+  private final class Noting implements Attempt {
+    @Override
+    public void fence() {
+      if (!noted) {
+        note();
+      }
+      attempt.fence();
+    }
+
+    private void note() {
+      new OneObject(clients, attempt, changes.get().place())
+          .find()
+          .flatMap(HelmFields::of)
+          .ifPresent(fields -> helmOwned.addAll(fields.digests()));
+      noted = true;
+      if (!helmOwned.isEmpty()) {
+        progress(attempt.lastProgress());
+      }
+    }
+
+    @Override
+    public void progress(Map<String, Object> progress) {
+      Map<String, Object> all = new TreeMap<>(progress);
+      if (!helmOwned.isEmpty()) {
+        all.put(NOTE, helmOwned.stream().limit(MOST_NOTED).toList());
+      }
+      attempt.progress(all);
+    }
+
+    @Override
+    public Map<String, Object> lastProgress() {
+      return attempt.lastProgress();
+    }
+
+    @Override
+    public ActionCall call() {
+      return attempt.call();
+    }
+
+    @Override
+    public int readAttempt() {
+      return attempt.readAttempt();
+    }
+
+    @Override
+    public Proven proven() {
+      return attempt.proven();
+    }
+
+    @Override
+    public void pause(Duration duration) {
+      attempt.pause(duration);
+    }
+  }
+}
