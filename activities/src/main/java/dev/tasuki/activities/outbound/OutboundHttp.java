@@ -30,6 +30,7 @@ import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.Response;
+import okio.ByteString;
 
 /**
  * Sends one HTTP request, once, to an address that the guard has checked. It follows no redirect.
@@ -163,6 +164,16 @@ public final class OutboundHttp {
    * @throws RunbookException with {@code ADDRESS_REFUSED}
    */
   public Received send(Request request, Duration limit, int mostBytes) throws IOException {
+    Bytes got = sendForBytes(request, limit, mostBytes);
+    return new Received(
+        got.status(), got.headers(), new String(got.body().toByteArray(), UTF_8), got.cut());
+  }
+
+  /** What came back, where it need not be text. */
+  public record Bytes(int status, Headers headers, ByteString body, boolean cut) {}
+
+  /** As {@link #send}. */
+  Bytes sendForBytes(Request request, Duration limit, int mostBytes) throws IOException {
     AtomicBoolean left = new AtomicBoolean();
     AtomicReference<Headers> headers = new AtomicReference<>(Headers.of());
     Call call =
@@ -188,9 +199,9 @@ public final class OutboundHttp {
                     .build());
     try (Response response = call.execute()) {
       InputStream body = Objects.requireNonNull(response.body()).byteStream();
-      String text = new String(body.readNBytes(mostBytes), UTF_8);
-      return new Received(
-          response.code(), Objects.requireNonNull(headers.get()), text, body.read() >= 0);
+      ByteString read = ByteString.of(body.readNBytes(mostBytes));
+      return new Bytes(
+          response.code(), Objects.requireNonNull(headers.get()), read, body.read() >= 0);
     } catch (IOException e) {
       throw left.get() && !(e instanceof ProxyRefusal) ? e : new NotSentException(e);
     }

@@ -108,6 +108,11 @@ public final class SystemClient {
     return request(method, url);
   }
 
+  /** A request to another address that the system's settings give, without its token. */
+  public SystemRequest requestAt(String method, String url) {
+    return new SystemRequest(this, method, HttpUrl.get(url).newBuilder());
+  }
+
   private SystemRequest request(String method, HttpUrl.Builder url) {
     SystemRequest request = new SystemRequest(this, method, url);
     return system.has("token") ? request.header("Authorization", authorization()) : request;

@@ -15,6 +15,7 @@ import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -87,6 +88,11 @@ public final class SystemRequest {
     return header("Content-Type", "application/x-www-form-urlencoded");
   }
 
+  public SystemRequest bytes(byte[] content) {
+    body = content.clone();
+    return this;
+  }
+
   public SystemRequest signedBy(Signing signer) {
     signing = signer;
     return this;
@@ -145,6 +151,35 @@ public final class SystemRequest {
     return change(attempt, request -> raw(request, orNotFound, true));
   }
 
+  /**
+   * Fetches up to so many mebibytes of any content. No redirect is followed.
+   *
+   * @throws SystemFailure unless the answer is 2xx and whole
+   */
+  public OutboundHttp.Bytes download(Duration limit, int mebibytes) {
+    return client.inTurn(() -> transfer(built(url.build()), limit, mebibytes));
+  }
+
+  /** Likewise fences, and sends a change of any content. */
+  public OutboundHttp.Bytes upload(Attempt attempt) {
+    return change(attempt, request -> transfer(request, client.limit(), MOST_MEBIBYTES));
+  }
+
+  private OutboundHttp.Bytes transfer(Request request, Duration limit, int mebibytes) {
+    OutboundHttp.Bytes got =
+        sent(() -> client.http().sendForBytes(request, limit, mebibytes << 20));
+    if (got.status() / 100 != 2) {
+      String said =
+          got.cut() ? "" : client.secretsWith(request.headers()).removedFrom(got.body().utf8());
+      throw HttpFailures.of(client.name(), got.status(), got.headers(), said);
+    }
+    if (got.cut()) {
+      throw HttpFailures.refused(
+          RunbookError.TARGET_INVALID, Text.of("http.large", client.name(), mebibytes));
+    }
+    return got;
+  }
+
   /** Where it goes, with its query. */
   public String address() {
     return url.build().toString();
@@ -182,8 +217,16 @@ public final class SystemRequest {
   }
 
   private OutboundHttp.Received send(Request request) {
+    return sent(() -> client.http().send(request, client.limit(), MOST_MEBIBYTES << 20));
+  }
+
+  private interface Sending<T> {
+    T send() throws IOException;
+  }
+
+  private <T> T sent(Sending<T> sending) {
     try {
-      return client.http().send(request, client.limit(), MOST_MEBIBYTES << 20);
+      return sending.send();
     } catch (IOException e) {
       throw HttpFailures.of(client.name(), e);
     } catch (RunbookException e) {

@@ -13,6 +13,7 @@ import dev.tasuki.activities.diagnosis.DiagnoseNodeLoadHandler;
 import dev.tasuki.activities.diagnosis.FindSymptomsHandler;
 import dev.tasuki.activities.diagnosis.MeasureRecoveryHandler;
 import dev.tasuki.activities.dispatch.HandlerList;
+import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activities.kubernetes.AccessReviewHandler;
 import dev.tasuki.activities.kubernetes.ApiHealthHandler;
 import dev.tasuki.activities.kubernetes.DecideCsrHandler;
@@ -94,6 +95,7 @@ public final class ShippedHandlers {
       InstallationHandlers installation,
       MonitoringApis monitoring) {
     InstantSource clock = InstantSource.system();
+    GitRepositories repositories = new GitRepositories(monitoring.systems());
     ToolJob tool = new ToolJob(clusters, works);
     List<ActionHandler<?, ?>> handlers =
         List.of(
@@ -159,6 +161,7 @@ public final class ShippedHandlers {
     return installation
         .on(monitoring.systems(), aws)
         .with(SystemHandlers.on(monitoring, aws))
+        .with(GitHandlers.on(clusters, repositories, clock))
         .with(handlers)
         .with(TypedAwsHandlers.on(aws, clock));
   }

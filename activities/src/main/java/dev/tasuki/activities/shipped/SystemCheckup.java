@@ -1,5 +1,6 @@
 package dev.tasuki.activities.shipped;
 
+import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activities.knowledge.DescribeServiceHandler;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemFailure;
@@ -10,6 +11,7 @@ import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activities.systems.pager.PagerDutyIncidents;
 import dev.tasuki.activities.systems.ticket.Trackers;
 import dev.tasuki.activities.webhook.ChatWebhooks;
+import dev.tasuki.configuration.systems.DeclaredRepository;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Whether the secrets of a named system are there, and it answers a read with them. */
 public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale language)
@@ -64,6 +67,7 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
               : List.of();
       case JIRA_CLOUD, JIRA_DATA_CENTER ->
           eachProject(key -> new Trackers(apis.systems()).defaultTypeInJira(system, key));
+      case GITEA -> eachRepository();
       case GITHUB ->
           eachProject(
               name -> new GithubRepository(client, name).request("GET", "").read().id("/id"));
@@ -98,9 +102,15 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
   }
 
   private List<String> eachProject(UnaryOperator<String> read) {
-    return system.namesIn("projects").stream()
-        .map(name -> system.required("projects." + name))
-        .map(read)
+    Stream<String> projects =
+        system.namesIn("projects").stream().map(name -> system.required("projects." + name));
+    return Stream.concat(projects.map(read), eachRepository().stream()).toList();
+  }
+
+  private List<String> eachRepository() {
+    GitRepositories repositories = new GitRepositories(apis.systems());
+    return DeclaredRepository.of(system).stream()
+        .map(one -> repositories.open(one).defaultBranch())
         .toList();
   }
 

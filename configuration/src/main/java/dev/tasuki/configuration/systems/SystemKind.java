@@ -12,6 +12,7 @@ public enum SystemKind {
   JIRA_DATA_CENTER,
   GITHUB,
   GITLAB,
+  GITEA,
   CODEPIPELINE,
   SMTP,
   SES,

@@ -30,6 +30,9 @@ public final class SystemsReader {
   private static final ValueForm<String> TICKET_TYPE = like(".{1,63}", "Incident");
   private static final ValueForm<String> REPOSITORY = like("[-\\w]+/[-\\w.]+", "acme/shop");
 
+  private static final ValueForm<String> NESTED_REPOSITORY =
+      like("[-\\w.]+(/[-\\w.]+){1,20}", "acme/shop");
+
   private final Binder in;
   private final SortedMap<String, String> settings = new TreeMap<>();
   private final SortedMap<String, SecretReference> secrets = new TreeMap<>();
@@ -93,12 +96,16 @@ public final class SystemsReader {
               .secret("token")
               .require("token")
               .setting("default-type", TICKET_TYPE)
-              .mapping("projects", REPOSITORY, settings);
+              .setting("site-url", SystemsReader::address)
+              .mapping("projects", REPOSITORY, settings)
+              .repositories(REPOSITORY);
       case GITLAB ->
           http("https://gitlab.com")
               .secret("token")
               .require("token")
-              .mapping("projects", like("[-\\w.]+(/[-\\w.]+){1,20}", "acme/shop"), settings);
+              .mapping("projects", NESTED_REPOSITORY, settings)
+              .repositories(NESTED_REPOSITORY);
+      case GITEA -> http().secret("token").require("url", "token").repositories(REPOSITORY);
       case CODEPIPELINE ->
           aws()
               .require("account", "region", "projects")
@@ -117,6 +124,17 @@ public final class SystemsReader {
       case BACKSTAGE -> http().require("url").secret("token");
       case SERVICE_FILES -> path("folder").require("folder");
     };
+  }
+
+  private SystemsReader repositories(ValueForm<String> project) {
+    in.named(
+            "repositories",
+            "a repository",
+            "the repository ",
+            (name, one) -> DeclaredRepository.settings(name, one, project))
+        .values()
+        .forEach(settings::putAll);
+    return this;
   }
 
   private SystemsReader ownApi() {

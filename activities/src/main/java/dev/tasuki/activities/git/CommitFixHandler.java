@@ -1,0 +1,131 @@
+package dev.tasuki.activities.git;
+
+import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.git.CommitFix;
+import dev.tasuki.catalogue.git.GitContracts;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.revwalk.RevCommit;
+
+/** Pushes a new branch with the commit of a fix. */
+public record CommitFixHandler(GitRepositories repositories, InstantSource clock)
+    implements PreparingHandler<CommitFix.Input, CommitFix.Output> {
+  /** Somebody may have pushed on top of what a lost attempt made. */
+  private static final int SEARCHED = 20;
+
+  @Override
+  public Prepared<CommitFix.Output> prepare(CommitFix.Input input, Attempt attempt) {
+    if (input.revert().isEmpty()
+        && (input.file().isEmpty() || input.field().isEmpty() || input.to().isEmpty())) {
+      throw new RunbookException(RunbookError.INPUT_INVALID, Text.of("git.nothing-given"));
+    }
+    RemoteRepository repository = repositories.named(input.repository(), attempt.call().target());
+    return repository.work(copy -> prepare(input, attempt, repository, copy));
+  }
+
+  private Prepared<CommitFix.Output> prepare(
+      CommitFix.Input input, Attempt attempt, RemoteRepository repository, RepositoryCopy copy)
+      throws IOException {
+    RevCommit head = copy.head(input.base());
+    Optional<RevCommit> present = copy.find(input.branch());
+    if (present.isPresent()) {
+      RevCommit own = own(copy, present.get(), input, attempt);
+      TreeDifference made =
+          TreeDifference.between(copy, copy.parent(own).orElseThrow().getTree(), own.getTree());
+      return Prepared.nothing(
+          facts(repository, made),
+          made.shown(),
+          new CommitFix.Output(own.name(), FixCommits.subject(own)),
+          true);
+    }
+    ObjectId tree = tree(copy, head, input).orRefuse();
+    TreeDifference difference = TreeDifference.between(copy, head.getTree(), tree);
+    if (difference.isEmpty()) {
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID, Text.of("git.needless", input.base()));
+    }
+    ObjectId commit =
+        new TreeEdits(copy).commit(tree, head, message(copy, input, attempt), clock.instant());
+    CommitFix.Output output =
+        new CommitFix.Output(
+            commit.name(), FixCommits.subject(copy.commit(commit.name()).orElseThrow()));
+    List<Text> effects = new ArrayList<>(difference.shown());
+    effects.addFirst(Text.of("git.creates", input.branch(), repository.declared().project()));
+    // The repository may have begun another copy by now, which lacks the commit.
+    return Prepared.change(
+        facts(repository, difference),
+        effects,
+        () ->
+            repository.work(
+                _ -> {
+                  copy.push(input.branch(), ObjectId.zeroId(), commit, attempt);
+                  return output;
+                }));
+  }
+
+  private static NewTree tree(RepositoryCopy copy, RevCommit head, CommitFix.Input input)
+      throws IOException {
+    TreeEdits edits = new TreeEdits(copy);
+    if (input.revert().isEmpty()) {
+      return edits.set(head, input.file(), input.field(), input.from(), input.to());
+    }
+    Optional<RevCommit> faulty = copy.commit(input.revert());
+    return faulty.isPresent()
+        ? edits.revert(head, faulty.get())
+        : new NewTree.Stuck(
+            Text.of("git.not-on-branch", ShortHash.of(input.revert()), RepositoryCopy.DEPTH));
+  }
+
+  private static String message(RepositoryCopy copy, CommitFix.Input input, Attempt attempt)
+      throws IOException {
+    RunReference run = attempt.call().run();
+    if (input.revert().isEmpty()) {
+      String field =
+          OutsideText.line(input.field(), 800).replace("spec.template.spec.containers.", "");
+      return FixCommits.message(
+          "Set %s to %s".formatted(field, input.to()),
+          "It was %s.".formatted(OutsideText.line(input.from(), 200)),
+          run);
+    }
+    String subject = FixCommits.subject(copy.commit(input.revert()).orElseThrow());
+    return FixCommits.message(
+        "Revert \"%s\"".formatted(subject),
+        "This reverts commit %s.".formatted(input.revert()),
+        run);
+  }
+
+  private static RevCommit own(
+      RepositoryCopy copy, RevCommit head, CommitFix.Input input, Attempt attempt)
+      throws IOException {
+    Optional<RevCommit> commit = Optional.of(head);
+    for (int i = 0; i < SEARCHED && commit.isPresent(); i++) {
+      if (FixCommits.isOf(commit.get(), attempt.call().run())) {
+        return commit.get();
+      }
+      commit = copy.parent(commit.get());
+    }
+    throw new RunbookException(
+        RunbookError.TARGET_INVALID,
+        Text.of("git.foreign-branch", copy.declared().project(), input.branch()));
+  }
+
+  private static Map<String, Object> facts(RemoteRepository repository, TreeDifference difference) {
+    return Map.of(
+        GitContracts.REPOSITORY,
+        repository.identity(),
+        GitContracts.DIFFERENCE,
+        difference.digest());
+  }
+}

@@ -1,0 +1,38 @@
+package dev.tasuki.activities.git;
+
+import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.answer.Masks;
+import java.io.IOException;
+import java.util.Optional;
+import org.eclipse.jgit.revwalk.RevCommit;
+
+/** The messages of Tasuki's commits, by which it knows them again. */
+public final class FixCommits {
+  private static final String RUN = "Tasuki-Run";
+
+  private FixCommits() {}
+
+  static String message(String subject, String body, RunReference run) {
+    return "%s\n\n%s\n\n%s: %s\n".formatted(subject, body, RUN, mark(run));
+  }
+
+  static boolean isOf(RevCommit commit, RunReference run) {
+    return commit.getFooterLines(RUN).contains(mark(run));
+  }
+
+  /** Whether it is a commit of Tasuki, or the merge of one. */
+  public static boolean isFix(RepositoryCopy copy, RevCommit commit) throws IOException {
+    Optional<RevCommit> merged =
+        commit.getParentCount() == 2 ? copy.commit(commit.getParent(1).name()) : Optional.empty();
+    return merged.orElse(commit).getFullMessage().contains(RUN + ": ");
+  }
+
+  public static String subject(RevCommit commit) {
+    return OutsideText.line(Masks.over(commit.getShortMessage()), 100);
+  }
+
+  private static String mark(RunReference run) {
+    return run.workflowId() + " " + run.firstRunId();
+  }
+}

@@ -1,0 +1,23 @@
+package dev.tasuki.activities.git;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import org.eclipse.jgit.lib.ObjectId;
+
+/** What the files of a branch would be after a revert, an edit or a merge. */
+public sealed interface NewTree {
+  /** It can be done. */
+  record Made(ObjectId tree) implements NewTree {}
+
+  /** It takes a person; the text names the file and line. */
+  record Stuck(Text why) implements NewTree {}
+
+  /** Throws {@code TARGET_INVALID} if it is stuck. */
+  default ObjectId orRefuse() {
+    return switch (this) {
+      case Made made -> made.tree();
+      case Stuck stuck -> throw new RunbookException(RunbookError.TARGET_INVALID, stuck.why());
+    };
+  }
+}

@@ -1,0 +1,101 @@
+package dev.tasuki.activities.git;
+
+import com.google.common.base.Throwables;
+import dev.tasuki.activities.dispatch.TargetFailure;
+import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.activities.outbound.SystemClient;
+import dev.tasuki.activities.outbound.SystemFailure;
+import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.configuration.systems.DeclaredRepository;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/** A declared repository on its server. Its copy in memory serves one piece of work at a time. */
+public final class RemoteRepository {
+  /** The copy only grows, so it is begun anew after this many bytes. */
+  private static final long MOST_BYTES = 128L << 20;
+
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+
+  private final DeclaredRepository declared;
+  private final SystemClient client;
+  private final ReentrantLock inUse = new ReentrantLock();
+  private @Nullable RepositoryCopy copy;
+
+  /** What is done with the copy. */
+  public interface Work<T> {
+    T with(RepositoryCopy copy) throws IOException;
+  }
+
+  RemoteRepository(DeclaredRepository declared, SystemClient client) {
+    this.declared = declared;
+    this.client = client;
+  }
+
+  public DeclaredRepository declared() {
+    return declared;
+  }
+
+  public SystemClient client() {
+    return client;
+  }
+
+  /** What an approval rests on. */
+  public String identity() {
+    return declared.site() + "/" + declared.project();
+  }
+
+  public String defaultBranch() {
+    return work(RepositoryCopy::defaultBranch);
+  }
+
+  public <T> T work(Work<T> work) {
+    lock();
+    try {
+      if (copy == null || copy.bytesFetched() > MOST_BYTES) {
+        copy = new RepositoryCopy(declared, new SmartHttp(declared, client));
+      }
+      return work.with(copy);
+    } catch (IOException e) {
+      copy = null;
+      throw failure(e);
+    } finally {
+      inUse.unlock();
+    }
+  }
+
+  private void lock() {
+    try {
+      if (!inUse.tryLock(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS)) {
+        throw new RunbookException(
+            RunbookError.TARGET_THROTTLED, Text.of("git.busy", declared.project()));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new RunbookException(RunbookError.TARGET_TRANSIENT, Text.of("attempt.stopping"), e);
+    }
+  }
+
+  /** JGit wraps what its connection throws. Its own messages may quote the server. */
+  private RuntimeException failure(IOException thrown) {
+    for (Throwable cause : Throwables.getCausalChain(thrown)) {
+      if (cause instanceof RuntimeException own
+          && own.getClass().getName().startsWith("dev.tasuki.")) {
+        return own;
+      }
+    }
+    String said =
+        OutsideText.line(
+            Masks.over(
+                String.valueOf(thrown.getMessage()).replace(client.secret("token"), Masks.MARK)),
+            300);
+    return new SystemFailure(
+        new TargetFailure.Unanswered(Text.of("git.failed", declared.project(), said)));
+  }
+}

@@ -1,0 +1,236 @@
+package dev.tasuki.activities.git;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Utf8;
+import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.configuration.systems.DeclaredRepository;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.eclipse.jgit.diff.DiffEntry;
+import org.eclipse.jgit.diff.RawText;
+import org.eclipse.jgit.internal.storage.dfs.DfsRepositoryDescription;
+import org.eclipse.jgit.internal.storage.dfs.InMemoryRepository;
+import org.eclipse.jgit.lib.AbbreviatedObjectId;
+import org.eclipse.jgit.lib.AnyObjectId;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.FileMode;
+import org.eclipse.jgit.lib.NullProgressMonitor;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.ObjectLoader;
+import org.eclipse.jgit.lib.ObjectReader;
+import org.eclipse.jgit.lib.Ref;
+import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.revwalk.RevCommit;
+import org.eclipse.jgit.revwalk.RevWalk;
+import org.eclipse.jgit.transport.FetchConnection;
+import org.eclipse.jgit.transport.RefSpec;
+import org.eclipse.jgit.transport.RemoteRefUpdate;
+import org.eclipse.jgit.transport.TagOpt;
+import org.eclipse.jgit.transport.Transport;
+import org.eclipse.jgit.treewalk.EmptyTreeIterator;
+import org.eclipse.jgit.treewalk.TreeWalk;
+import org.eclipse.jgit.treewalk.filter.TreeFilter;
+import org.eclipse.jgit.util.FS;
+import org.jspecify.annotations.Nullable;
+
+/** The last commits of some branches, in memory. Not thread-safe. */
+public final class RepositoryCopy {
+  /** How far back a faulty commit is looked for, and a branch of a fix may have forked. */
+  public static final int DEPTH = 200;
+
+  private static final int LARGEST_FILE = 1 << 20;
+
+  static {
+    NoMachineSettings.install();
+  }
+
+  private final DeclaredRepository declared;
+  private final SmartHttp http;
+  private final InMemoryRepository git;
+
+  RepositoryCopy(DeclaredRepository declared, SmartHttp http) throws IOException {
+    this.declared = declared;
+    this.http = http;
+    this.git =
+        new InMemoryRepository.Builder()
+            .setRepositoryDescription(new DfsRepositoryDescription(declared.name()))
+            .setFS(FS.DETECTED)
+            .build();
+  }
+
+  public DeclaredRepository declared() {
+    return declared;
+  }
+
+  Repository git() {
+    return git;
+  }
+
+  long bytesFetched() {
+    return http.bytesFetched();
+  }
+
+  public String defaultBranch() throws IOException {
+    try (Transport transport = http.open(git, Optional.empty());
+        FetchConnection connection = transport.openFetch(List.of(), Constants.HEAD)) {
+      Ref head = connection.getRef(Constants.HEAD);
+      if (head == null || !head.isSymbolic()) {
+        throw new RunbookException(
+            RunbookError.TARGET_NOT_FOUND,
+            Text.of("git.no-branch", declared.project(), Constants.HEAD));
+      }
+      return Repository.shortenRefName(head.getTarget().getName());
+    }
+  }
+
+  /** The head of a branch as the server has it now; absent if it has no such branch. */
+  public Optional<RevCommit> find(String branch) throws IOException {
+    String name = Constants.R_HEADS + branch;
+    if (!Repository.isValidRefName(name)) {
+      return Optional.empty();
+    }
+    RefSpec spec = new RefSpec("+" + name + ":" + name);
+    Ref remote;
+    try (Transport transport = http.open(git, Optional.empty());
+        FetchConnection connection = transport.openFetch(List.of(spec))) {
+      remote = connection.getRef(name);
+    }
+    if (remote == null) {
+      return Optional.empty();
+    }
+    if (!git.getObjectDatabase().has(remote.getObjectId())) {
+      try (Transport transport = http.open(git, Optional.empty())) {
+        transport.setDepth(DEPTH);
+        transport.setTagOpt(TagOpt.NO_TAGS);
+        remote =
+            transport.fetch(NullProgressMonitor.INSTANCE, List.of(spec)).getAdvertisedRef(name);
+      }
+    }
+    return Optional.of(git.parseCommit(remote.getObjectId()));
+  }
+
+  /** The same for a branch that must be there. */
+  public RevCommit head(String branch) throws IOException {
+    return find(branch)
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.TARGET_NOT_FOUND,
+                    Text.of("git.no-branch", declared.project(), branch)));
+  }
+
+  /** One of the commits that were fetched, by its hash or the beginning of that. */
+  public Optional<RevCommit> commit(String hash) throws IOException {
+    if (!AbbreviatedObjectId.isId(hash)) {
+      return Optional.empty();
+    }
+    try (ObjectReader reader = git.newObjectReader()) {
+      for (ObjectId id : reader.resolve(AbbreviatedObjectId.fromString(hash))) {
+        if (reader.open(id).getType() == Constants.OBJ_COMMIT) {
+          return Optional.of(git.parseCommit(id));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The commit before it on its branch; absent for the first one that was fetched. */
+  public Optional<RevCommit> parent(RevCommit commit) throws IOException {
+    return commit.getParentCount() == 0 ? Optional.empty() : commit(commit.getParent(0).name());
+  }
+
+  /** Whether a commit is the other or comes after it. */
+  public boolean contains(RevCommit later, RevCommit earlier) throws IOException {
+    try (RevWalk walk = new RevWalk(git)) {
+      return walk.isMergedInto(walk.parseCommit(earlier), walk.parseCommit(later));
+    }
+  }
+
+  /** The files that differ between two trees, of which the first may be absent. */
+  public List<DiffEntry> changes(@Nullable AnyObjectId from, AnyObjectId to) throws IOException {
+    try (TreeWalk walk = new TreeWalk(git)) {
+      walk.setRecursive(true);
+      walk.setFilter(TreeFilter.ANY_DIFF);
+      if (from == null) {
+        walk.addTree(new EmptyTreeIterator());
+      } else {
+        walk.addTree(from);
+      }
+      walk.addTree(to);
+      return DiffEntry.scan(walk);
+    }
+  }
+
+  public static String path(DiffEntry change) {
+    return change.getChangeType() == DiffEntry.ChangeType.DELETE
+        ? change.getOldPath()
+        : change.getNewPath();
+  }
+
+  public List<String> files(RevCommit commit) throws IOException {
+    return changes(null, commit.getTree()).stream().map(RepositoryCopy::path).toList();
+  }
+
+  /** Absent unless it is a file of UTF-8 text of at most a mebibyte. */
+  public Optional<String> text(AnyObjectId tree, String path) throws IOException {
+    try (TreeWalk found = TreeWalk.forPath(git, path, tree)) {
+      if (found == null || (found.getRawMode(0) & FileMode.TYPE_MASK) != FileMode.TYPE_FILE) {
+        return Optional.empty();
+      }
+      ObjectLoader file = git.open(found.getObjectId(0));
+      if (file.getSize() > LARGEST_FILE) {
+        return Optional.empty();
+      }
+      byte[] bytes = file.getBytes();
+      return Utf8.isWellFormed(bytes) && !RawText.isBinary(bytes)
+          ? Optional.of(new String(bytes, UTF_8))
+          : Optional.empty();
+    }
+  }
+
+  /**
+   * Moves a branch of the server, on the condition that it is where it is expected.
+   *
+   * @param from the zero id for a new branch
+   * @param to the zero id to delete it
+   */
+  public void push(String branch, ObjectId from, ObjectId to, Attempt attempt) throws IOException {
+    RemoteRefUpdate update =
+        new RemoteRefUpdate(
+            git,
+            to.equals(ObjectId.zeroId()) ? null : to.name(),
+            Constants.R_HEADS + branch,
+            true,
+            null,
+            from);
+    try (Transport transport = http.open(git, Optional.of(attempt))) {
+      transport.push(NullProgressMonitor.INSTANCE, List.of(update));
+    }
+    switch (update.getStatus()) {
+      case OK, UP_TO_DATE, NON_EXISTING -> {}
+      case REJECTED_REMOTE_CHANGED ->
+          throw new RunbookException(
+              RunbookError.TARGET_TRANSIENT, Text.of("git.moved", declared.project(), branch));
+      default ->
+          throw new RunbookException(
+              RunbookError.TARGET_DENIED,
+              Text.of(
+                  "git.rejected",
+                  declared.project(),
+                  branch,
+                  OutsideText.line(
+                      Masks.over(
+                          Objects.requireNonNullElse(
+                              update.getMessage(), update.getStatus().name())),
+                      300)));
+    }
+  }
+}

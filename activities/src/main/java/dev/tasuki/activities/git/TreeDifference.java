@@ -1,0 +1,151 @@
+package dev.tasuki.activities.git;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.eclipse.jgit.diff.DiffEntry;
+import org.eclipse.jgit.diff.Edit;
+import org.eclipse.jgit.diff.HistogramDiff;
+import org.eclipse.jgit.diff.RawText;
+import org.eclipse.jgit.diff.RawTextComparator;
+import org.eclipse.jgit.lib.FileMode;
+import org.eclipse.jgit.lib.ObjectId;
+
+/**
+ * The lines that differ between two trees.
+ *
+ * @param digest of all removed and added lines; it stays the same when other lines of their files
+ *     change
+ * @param lines one for each changed place, without secrets
+ */
+public record TreeDifference(String digest, List<Text> lines) {
+  /** An approval request has room for 20 lines, and says more than the difference. */
+  private static final int SHOWN = 15;
+
+  private static final int WIDEST = 200;
+
+  public TreeDifference {
+    lines = List.copyOf(lines);
+  }
+
+  public static TreeDifference between(RepositoryCopy copy, ObjectId from, ObjectId to)
+      throws IOException {
+    List<String> whole = new ArrayList<>();
+    List<Text> lines = new ArrayList<>();
+    for (DiffEntry change : copy.changes(from, to)) {
+      String path = RepositoryCopy.path(change);
+      String file = OutsideText.line(path, WIDEST);
+      Optional<String> before =
+          change.getOldMode() == FileMode.MISSING ? Optional.of("") : copy.text(from, path);
+      Optional<String> after =
+          change.getNewMode() == FileMode.MISSING ? Optional.of("") : copy.text(to, path);
+      whole.addAll(List.of(path, change.getOldMode() + " " + change.getNewMode()));
+      if (before.isEmpty() || after.isEmpty() || before.equals(after)) {
+        whole.add(change.getNewId().name());
+        lines.add(Text.of("git.diff-whole", file));
+        continue;
+      }
+      Side old = new Side(before.get());
+      Side now = new Side(after.get());
+      for (Edit edit : new HistogramDiff().diff(RawTextComparator.DEFAULT, old.text, now.text)) {
+        whole.addAll(
+            List.of(
+                old.text.getString(edit.getBeginA(), edit.getEndA(), false),
+                now.text.getString(edit.getBeginB(), edit.getEndB(), false)));
+        String object =
+            old.objectAt(edit.getBeginA(), edit.getEndA())
+                .or(() -> now.objectAt(edit.getBeginB(), edit.getEndB()))
+                .map(name -> " (" + name + ")")
+                .orElse("");
+        lines.add(
+            Text.join(
+                "",
+                file + ":" + (edit.getBeginA() + 1) + object + ": ",
+                old.shown(edit.getBeginA(), edit.getEndA()),
+                " → ",
+                now.shown(edit.getBeginB(), edit.getEndB())));
+      }
+    }
+    return new TreeDifference(Json.digest(whole), lines);
+  }
+
+  public boolean isEmpty() {
+    return lines.isEmpty();
+  }
+
+  /** As much as an approval request has room for. */
+  public List<Text> shown() {
+    return lines.size() <= SHOWN
+        ? lines
+        : Stream.concat(
+                lines.stream().limit(SHOWN),
+                Stream.of(Text.of("git.diff-more", lines.size() - SHOWN)))
+            .toList();
+  }
+
+  /** A file before or after. */
+  private static final class Side {
+    private final RawText text;
+    private final List<YamlValue> values;
+    private final String content;
+
+    Side(String content) {
+      this.content = content;
+      this.text = new RawText(content.getBytes(UTF_8));
+      this.values = YamlValues.of(content);
+    }
+
+    Optional<String> objectAt(int begin, int end) {
+      return values.stream()
+          .filter(one -> one.line() > begin && one.line() <= end && !one.object().isEmpty())
+          .map(one -> OutsideText.line(one.object(), 100))
+          .findFirst();
+    }
+
+    Text shown(int begin, int end) {
+      if (begin == end) {
+        return Text.of("template.nothing");
+      }
+      String joined =
+          IntStream.range(begin, Math.min(end, begin + WIDEST))
+              .mapToObj(this::masked)
+              .collect(Collectors.joining(" ↵ "));
+      String line = OutsideText.line(joined, WIDEST);
+      return joined.length() > WIDEST
+          ? Text.of("git.diff-cut", line, end - begin)
+          : Text.literal(line);
+    }
+
+    /** A template cannot be parsed, so there the line before tells whether a value is a secret. */
+    private String masked(int index) {
+      String line = text.getString(index).strip();
+      boolean secret =
+          values.isEmpty()
+              ? content.contains("kind: Secret")
+                  || (index > 0
+                      && line.startsWith("value:")
+                      && YamlValue.suggestsCredential(text.getString(index - 1)))
+              : values.stream().anyMatch(one -> one.isSecret() && covers(one, index + 1));
+      return secret
+          ? line.replaceFirst("^(-? ?[-\\w.\"]{1,63}: )?.*", "$1" + Masks.MARK)
+          : Masks.over(line);
+    }
+
+    private boolean covers(YamlValue value, int line) {
+      return value.line() <= line
+          && line
+              < value.line()
+                  + Math.max(1, content.substring(value.start(), value.end()).lines().count());
+    }
+  }
+}

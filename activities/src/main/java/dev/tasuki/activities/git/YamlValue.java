@@ -1,0 +1,58 @@
+package dev.tasuki.activities.git;
+
+import dev.tasuki.activities.outbound.OutsideText;
+import dev.tasuki.catalogue.answer.Masks;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * One scalar of a YAML or JSON file.
+ *
+ * @param object the kind and name of its document; empty if that is no object of Kubernetes
+ * @param namespace of that object; empty if the document has none
+ * @param path keys, and for the entries of a list their names or else their positions
+ * @param line from 1
+ * @param start the index of its first character, which may be a quote
+ * @param end the index behind its last character
+ */
+public record YamlValue(
+    String object,
+    String namespace,
+    List<String> path,
+    String value,
+    int line,
+    int start,
+    int end) {
+  private static final Pattern CREDENTIAL =
+      Pattern.compile(
+          "(?i)pass|pwd|secret|token|key$|cred|auth(?!\\w*_(host|addr|url|port))|salt|private|dsn|webhook");
+
+  public YamlValue {
+    path = List.copyOf(path);
+  }
+
+  /** Such as {@code spec.template.spec.containers.api.image}. */
+  public String dotted() {
+    return String.join(".", path);
+  }
+
+  /** Tells it from the other values of its file, also after lines were added. */
+  public String address() {
+    return ((namespace.isEmpty() ? "" : namespace + "/") + object + " " + dotted()).strip();
+  }
+
+  /** Whether it stands in a Secret, or under a name that suggests a credential. */
+  public boolean isSecret() {
+    return object.startsWith("Secret/")
+        || path.stream().skip(Math.max(0, path.size() - 2)).anyMatch(YamlValue::suggestsCredential);
+  }
+
+  static boolean suggestsCredential(String name) {
+    return CREDENTIAL.matcher(name.strip()).find();
+  }
+
+  /** Fit for a message. */
+  public String shown() {
+    return isSecret() ? Masks.MARK : OutsideText.line(Masks.over(value), 100);
+  }
+}

@@ -1,0 +1,37 @@
+package dev.tasuki.activities.git.pull;
+
+import dev.tasuki.activities.git.RemoteRepository;
+import dev.tasuki.activities.systems.github.GithubRepository;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Optional;
+
+/** The pull requests of one repository. */
+interface Forge {
+  static Forge of(RemoteRepository repository) {
+    String project = repository.declared().project();
+    return switch (repository.declared().system().kind()) {
+      case GITHUB -> new GithubForge(new GithubRepository(repository.client(), project));
+      case GITLAB -> new GitlabForge(repository.client(), project);
+      case GITEA -> new GiteaForge(repository.client(), project);
+      default -> throw new IllegalArgumentException(repository.declared().system().name());
+    };
+  }
+
+  /** The latest one from a branch of this repository, in any state. */
+  Optional<PullRequest> find(String base, String branch);
+
+  PullRequest open(String base, String branch, String title, String body, Attempt attempt);
+
+  void close(PullRequest request, Attempt attempt);
+
+  /** What the server's rules still ask for; none if it may be merged. */
+  List<Text> awaited(PullRequest request);
+
+  /** The server refuses unless this is the head. */
+  void merge(PullRequest request, String head, Attempt attempt);
+
+  /** The address of the one that brought a commit. */
+  Optional<String> thatBrought(String commit);
+}

@@ -1,0 +1,118 @@
+package dev.tasuki.activities.git.pull;
+
+import dev.tasuki.activities.outbound.SystemAnswer;
+import dev.tasuki.activities.outbound.SystemClient;
+import dev.tasuki.activities.outbound.SystemRequest;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The merge requests of a project of GitLab. */
+record GitlabForge(SystemClient client, String project) implements Forge {
+  @Override
+  public Optional<PullRequest> find(String base, String branch) {
+    // A list does not renew whether they can be merged, and has those of forks too.
+    return request("GET", "/merge_requests")
+        .query("state", "all")
+        .query("target_branch", base)
+        .query("source_branch", branch)
+        .read()
+        .list("")
+        .stream()
+        .filter(
+            listed ->
+                listed.line("/source_project_id", 20).equals(listed.line("/target_project_id", 20)))
+        .findFirst()
+        .map(listed -> of(request("GET", "/merge_requests/" + listed.number("/iid")).read()));
+  }
+
+  @Override
+  public PullRequest open(String base, String branch, String title, String body, Attempt attempt) {
+    return of(
+        request("POST", "/merge_requests")
+            .json(
+                Map.of(
+                    "target_branch",
+                    base,
+                    "source_branch",
+                    branch,
+                    "title",
+                    title,
+                    "description",
+                    body))
+            .change(attempt));
+  }
+
+  @Override
+  public void close(PullRequest request, Attempt attempt) {
+    var _ =
+        request("PUT", "/merge_requests/" + request.number())
+            .json(Map.of("state_event", "close"))
+            .change(attempt);
+  }
+
+  @Override
+  public List<Text> awaited(PullRequest request) {
+    String status = request.answer().line("/detailed_merge_status", 40);
+    return switch (status) {
+      case "mergeable" -> List.of();
+      case "not_approved", "requested_changes" -> List.of(Text.of("git.awaits-review"));
+      case "ci_must_pass", "ci_still_running", "status_checks_must_pass" ->
+          List.of(Text.of("git.awaits-pipeline"));
+      case "draft_status" -> List.of(Text.of("git.awaits-draft"));
+      case "need_rebase" -> List.of(Text.of("git.awaits-update"));
+      case "checking", "unchecked", "preparing", "approvals_syncing", "not_open" ->
+          List.of(Text.of("git.awaits-server"));
+      default -> List.of(Text.of("git.awaits-other", status));
+    };
+  }
+
+  @Override
+  public void merge(PullRequest request, String head, Attempt attempt) {
+    var _ =
+        request("PUT", "/merge_requests/" + request.number() + "/merge")
+            .json(Map.of("sha", head))
+            .change(attempt);
+  }
+
+  @Override
+  public Optional<String> thatBrought(String commit) {
+    return request("GET", "/repository/commits/" + commit + "/merge_requests")
+        .read()
+        .list("")
+        .stream()
+        .filter(one -> one.text("/state").equals("merged"))
+        .map(one -> one.line("/web_url", 500))
+        .findFirst();
+  }
+
+  private SystemRequest request(String method, String path) {
+    return client.request(method, "/api/v4/projects/{}" + path, project);
+  }
+
+  /** One that is {@code locked} is being merged. A fast-forward makes no commit of its own. */
+  private static PullRequest of(SystemAnswer answer) {
+    PullRequest.State state =
+        switch (answer.text("/state")) {
+          case "merged" -> PullRequest.State.MERGED;
+          case "closed" -> PullRequest.State.CLOSED;
+          default -> PullRequest.State.OPEN;
+        };
+    String merged =
+        Stream.of("/merge_commit_sha", "/squash_commit_sha", "/sha")
+            .map(pointer -> PullRequest.hash(answer, pointer))
+            .filter(hash -> !hash.isEmpty() && state == PullRequest.State.MERGED)
+            .findFirst()
+            .orElse("");
+    return new PullRequest(
+        answer.number("/iid"),
+        answer.line("/web_url", 500),
+        state,
+        PullRequest.hash(answer, "/sha"),
+        merged,
+        answer);
+  }
+}

@@ -1,0 +1,92 @@
+package dev.tasuki.activities.git.pull;
+
+import dev.tasuki.activities.git.GitRepositories;
+import dev.tasuki.activities.git.RemoteRepository;
+import dev.tasuki.activities.git.ShortHash;
+import dev.tasuki.activities.git.TreeDifference;
+import dev.tasuki.activities.outbound.SystemFailure;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.activity.PreparingHandler;
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.git.GitContracts;
+import dev.tasuki.catalogue.git.MergePullRequest;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Merges a pull request at the head, and with the difference, that were approved. */
+public record MergePullRequestHandler(GitRepositories repositories)
+    implements PreparingHandler<GitContracts.Branches, MergePullRequest.Output> {
+  @Override
+  public ActionContract<GitContracts.Branches, MergePullRequest.Output> contract() {
+    return MergePullRequest.CONTRACT;
+  }
+
+  @Override
+  public Prepared<MergePullRequest.Output> prepare(GitContracts.Branches input, Attempt attempt) {
+    RemoteRepository repository = repositories.named(input.repository(), attempt.call().target());
+    MergeState state = MergeState.of(repository, input);
+    if (state.standing() == MergeState.Standing.MERGED) {
+      // Nothing is sent any more, so nothing is left to approve.
+      Map<String, Object> approved = attempt.call().approvedFacts().orElseGet(TreeMap::new);
+      boolean ours = attempt.sentBefore();
+      return Prepared.nothing(
+          approved,
+          List.of(state.summary()),
+          new MergePullRequest.Output(ours, state.request().mergeCommit()),
+          ours);
+    }
+    TreeDifference difference =
+        state
+            .difference()
+            .orElseThrow(() -> new RunbookException(RunbookError.TARGET_INVALID, state.summary()));
+    List<Text> effects = new ArrayList<>(difference.shown());
+    effects.addFirst(
+        Text.of("git.merges", state.request().url(), ShortHash.of(state.head()), input.base()));
+    Map<String, Object> facts =
+        Map.of(
+            GitContracts.REPOSITORY,
+            repository.identity(),
+            MergePullRequest.HEAD,
+            state.head(),
+            GitContracts.DIFFERENCE,
+            difference.digest());
+    return Prepared.change(
+        facts, effects, () -> merge(Forge.of(repository), state, input, attempt));
+  }
+
+  private static MergePullRequest.Output merge(
+      Forge forge, MergeState state, GitContracts.Branches input, Attempt attempt) {
+    if (state.standing() == MergeState.Standing.WAITING) {
+      throw new RunbookException(RunbookError.TARGET_TRANSIENT, state.summary());
+    }
+    attempt.sending();
+    try {
+      forge.merge(state.request(), state.head(), attempt);
+    } catch (SystemFailure e) {
+      // If a branch has just moved, the next attempt compares it with what was approved.
+      if (e.is(RunbookError.TARGET_CONFLICT)
+          || (e.is(RunbookError.TARGET_INVALID)
+              && e.how().message().matches("(?is).*\\btry\\b.*\\bagain\\b.*"))) {
+        throw new RunbookException(RunbookError.TARGET_TRANSIENT, e.how().text());
+      }
+      throw e;
+    }
+    return SystemFailure.afterChange(
+        () -> {
+          String commit =
+              forge.find(input.base(), input.branch()).map(PullRequest::mergeCommit).orElse("");
+          if (commit.isEmpty()) {
+            throw new RunbookException(
+                RunbookError.TARGET_TRANSIENT,
+                Text.of("git.waiting", state.request().url(), Text.of("git.awaits-server")));
+          }
+          return new MergePullRequest.Output(true, commit);
+        });
+  }
+}

@@ -1,0 +1,29 @@
+package dev.tasuki.activities.shipped;
+
+import dev.tasuki.activities.git.CommitFixHandler;
+import dev.tasuki.activities.git.DeleteBranchHandler;
+import dev.tasuki.activities.git.GitRepositories;
+import dev.tasuki.activities.git.pull.ClosePullRequestHandler;
+import dev.tasuki.activities.git.pull.MergePullRequestHandler;
+import dev.tasuki.activities.git.pull.OpenPullRequestHandler;
+import dev.tasuki.activities.git.pull.ReadPullRequestHandler;
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activity.ActionHandler;
+import java.time.InstantSource;
+import java.util.List;
+
+/** The handlers that fix a fault in Git, and see the fix deployed. */
+public final class GitHandlers {
+  private GitHandlers() {}
+
+  public static List<ActionHandler<?, ?>> on(
+      KubernetesClients clusters, GitRepositories repositories, InstantSource clock) {
+    return List.of(
+        new CommitFixHandler(repositories, clock),
+        new DeleteBranchHandler(repositories),
+        new OpenPullRequestHandler(repositories),
+        new ClosePullRequestHandler(repositories),
+        new ReadPullRequestHandler(repositories),
+        new MergePullRequestHandler(repositories));
+  }
+}

@@ -1,0 +1,80 @@
+package dev.tasuki.catalogue.git;
+
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Bounds;
+import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Preset;
+import dev.tasuki.catalogue.Repeat;
+import dev.tasuki.catalogue.Risk;
+import dev.tasuki.catalogue.Targets;
+import dev.tasuki.catalogue.TypeName;
+
+/**
+ * {@code git.commit}: a new branch with one commit, which reverts one commit or sets one value. Of
+ * a revert, only the declared paths are reverted. {@code TARGET_INVALID} names the file and line of
+ * a conflict.
+ */
+public final class CommitFix {
+  public static final ActionContract<Input, Output> CONTRACT =
+      ActionContract.change("git.commit", Input.class, Output.class)
+          .summary("Creates a branch with one commit, which reverts a commit or sets one value.")
+          .risk(Risk.REVERSIBLE)
+          .repeat(Repeat.SAFE)
+          .timing(GitContracts.CHANGING)
+          .undoneBy("git.delete-branch", "repository", "base", "branch")
+          .approvalRestsOn(GitContracts.REPOSITORY, GitContracts.DIFFERENCE)
+          .integration("Git server: read the repository and push branches")
+          .manual("git switch --create ${input.branch} origin/${input.base}")
+          .build();
+
+  private CommitFix() {}
+
+  public record Input(
+      @Describe(value = "The repository, as tasuki.yml names it.", example = "deploy")
+          @Targets
+          @Bounds(pattern = "[a-z0-9][-a-z0-9]{0,62}")
+          String repository,
+      @Describe(value = "The branch that is deployed.", example = "main")
+          @Targets
+          @Bounds(pattern = GitContracts.BRANCH)
+          String base,
+      @Describe(
+              value = "The branch of the fix; it begins with `tasuki/`.",
+              example = "tasuki/fix-api")
+          @Targets
+          @Bounds(pattern = GitContracts.OWN_BRANCH)
+          String branch,
+      @Describe(
+              value = "The commit to revert; empty to set a value.",
+              example = "286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b")
+          @Preset("")
+          @Bounds(pattern = "(" + GitContracts.HASH + ")?")
+          String revert,
+      @Describe(value = "The YAML or JSON file that has the value.", example = "apps/shop/api.yaml")
+          @Preset("")
+          @Bounds(max = "400")
+          String file,
+      @Describe(
+              value = "Where the value stands in that file, as `git.trace` names it.",
+              example = "Deployment/api spec.replicas")
+          @Preset("")
+          @Bounds(max = "800")
+          String field,
+      @Describe(value = "The value that must stand there.", example = "0")
+          @Preset("")
+          @Bounds(max = "200")
+          String from,
+      @Describe(value = "The value to write.", example = "2") @Preset("") @Bounds(max = "200")
+          String to) {}
+
+  @TypeName("git.CommitFix.Output")
+  public record Output(
+      @Describe(
+              value = "The hash of the new commit.",
+              example = "91c0e7ac1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b")
+          @Bounds(max = "40")
+          String commit,
+      @Describe(value = "The first line of its message.", example = "Revert \"Tune the api\"")
+          @Bounds(max = "250")
+          String subject) {}
+}

@@ -1,0 +1,33 @@
+package dev.tasuki.catalogue.git;
+
+import dev.tasuki.catalogue.ActionContract;
+import dev.tasuki.catalogue.Bounds;
+import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+
+/** {@code git.pull-request}: whether the pull request of a branch can be merged. */
+public final class ReadPullRequest {
+  public static final ActionContract<GitContracts.Branches, Output> CONTRACT =
+      ActionContract.read("git.pull-request", GitContracts.Branches.class, Output.class)
+          .summary("Reads whether a pull request can be merged, and what it waits for.")
+          .timing(GitContracts.READING)
+          .integration("Git server: read the repository and its pull requests")
+          .manual("gh pr view ${input.branch}")
+          .build();
+
+  private ReadPullRequest() {}
+
+  @TypeName("git.ReadPullRequest.Output")
+  public record Output(
+      @Describe(
+              value =
+                  "`ready`; `waiting` for reviews or checks; `merged`; `closed`; `needless` if it would change nothing; or `stuck` if it has a conflict or changes a path that is not declared.",
+              example = "waiting")
+          @Bounds(max = "16")
+          String state,
+      @Describe(
+              value = "The same in a sentence, with what it waits for.",
+              example = "{ en: The pull request waits for 1 more approving review. }")
+          Bilingual summary) {}
+}
