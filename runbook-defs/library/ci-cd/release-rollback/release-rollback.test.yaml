@@ -13,6 +13,8 @@ given:
         history: [{ id: 0, revision: a, deployedAt: "2026-01-05T08:40:00Z" },
         { id: 1, revision: b, deployedAt: "2026-01-05T08:41:00Z" },
         { id: 2, revision: b, deployedAt: "2026-01-05T08:42:00Z" }] } }
+    trace: { way: pause, deployer: { kind: Application, namespace: argocd, name: shop, pauseHolds: true, goodSync: 0 } }
+    pause: { revision: b }
     release-still-out/latest: { release: { previous: 40 } }
     crashLog: { containers: [{ text: "starting\npanic: no DATABASE_URL\n" }] }
     log: {}
@@ -183,7 +185,40 @@ cases:
         { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: flux, name: shop },
           release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
-    expect: { outcome: handed-over, message: "flux shop would undo", ran: [] }
+      trace: { way: manual, note: { en: Kustomization flux-system/shop would revert a change of Deployment/api. } }
+    expect: { outcome: handed-over, message: "Kustomization flux-system/shop would revert", ran: [] }
+
+  - name: a HelmRelease without drift detection keeps a rollback
+    answers:
+      app: { workload: Deployment/api, desired: 3, managedBy: { tool: flux, name: shop }, release: { revision: 41, previous: 40, at: now-20m } }
+      trace: { way: direct, note: { en: The next release by HelmRelease shop/shop sets it again. } }
+    responders:
+      - { at: back, by: hanako, approve: true }
+    expect: { outcome: done, message: "The next release by HelmRelease", ran: [back/deployment] }
+
+  - name: a declared repository is fixed in Git
+    answers:
+      app: { workload: Deployment/api, desired: 3, managedBy: { tool: argocd, name: shop }, release: { revision: 41, previous: 40, at: now-20m } }
+      trace: { way: git, deployer: { pauseHolds: true, goodSync: 0 } }
+    expect: { outcome: handed-over, states: { inGit: done }, ran: [] }
+
+  - name: an urgent fix does not wait for Git, and goes back to before the faulty sync, not the latest
+    params: { urgent: true }
+    answers:
+      app: { workload: Deployment/api, desired: 3, managedBy: { tool: argocd, name: shop }, release: { revision: 41, previous: 40, at: now-20m } }
+      application:
+        { status: { history: [{ id: 0, revision: good, deployedAt: "2026-01-05T08:40:00Z" }, { id: 1, revision: bad, deployedAt: "2026-01-05T08:41:00Z" },
+          { id: 2, revision: harmless, deployedAt: "2026-01-05T08:42:00Z" }] } }
+      trace: { way: git, deployer: { namespace: argocd, pauseHolds: true, goodSync: 0, laterSyncs: [7d1f3e2] }, fix: { repository: deploy, base: main } }
+    responders:
+      - { at: argo/both, by: hanako, approve: true }
+    expect: { outcome: done, message: "Auto-sync is paused until", inputs: { argo/back: { id: 0 } }, states: { argo/ends/restore: done } }
+
+  - name: a pause that would not hold is handed over before any approval
+    answers:
+      app: { workload: Deployment/api, desired: 3, managedBy: { tool: argocd, name: shop }, release: { revision: 41, previous: 40, at: now-20m } }
+      trace: { way: manual, note: { en: ApplicationSet argocd/shops would switch it on again. }, deployer: { goodSync: 0 } }
+    expect: { outcome: handed-over, message: "ApplicationSet argocd/shops", asked: [], ran: [] }
 
   - name: an old release is not suspected
     answers:

@@ -3,10 +3,11 @@ title: Roll back a bad release
 category: ci-cd
 owner: "@platform-sre"
 summary: >-
-  After approval, restores the previous release. Under Argo CD the whole Application is rolled back, and its auto-sync stays
-  paused. Otherwise only the pod template is rolled back, not ConfigMaps or Helm's record. It refuses if the old image is
-  gone from ECR, or if the templates differ in the annotation tasuki.dev/schema-version. You must revert the release in Git
-  yourself; under Flux that is the only way. See also argo-rollout-abort and pipeline-stage-rollback.
+  After approval, restores the previous release. If Argo CD or Flux deploys it from a repository that tasuki.yml declares, it
+  proposes gitops-fix instead, unless "urgent" is set. Under Argo CD it pauses auto-sync, provided that the pause would hold, and
+  rolls the whole Application back to the sync before the fault; argocd-autosync-restore then ends the pause. Otherwise only the
+  pod template is rolled back, not ConfigMaps or Helm's record. It refuses if the old image is gone from ECR, or if the templates
+  differ in the annotation tasuki.dev/schema-version. See also argo-rollout-abort and pipeline-stage-rollback.
 symptoms: [errors since the last deployment, rollout is stuck, bad release, Argo CD application is degraded]
 target: cluster
 max-duration: 45m
@@ -25,6 +26,7 @@ parameters:
   argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
   recent: { type: duration, default: 2h, min: 1m, max: 30d, description: A release within this time is suspected as the cause }
   onlyIfStuck: { type: bool, default: false, description: Do nothing if the rollout has completed }
+  urgent: { type: bool, default: false, description: Under Argo CD pause auto-sync and roll back without waiting for Git }
   downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
   burnRate: { type: text, default: "", description: PromQL that must stay under 1 afterwards }
   steady: { type: duration, default: 15m, min: 5s, max: 1h, description: How long it must stay healthy }
@@ -51,11 +53,26 @@ preflight:
       space: listed(params.namespace, steps.app.namespace)
       release: steps.app.release
       byArgo: steps.app.managedBy.tool == "argocd"
-      argoIn: 'steps.app.managedBy.namespace != "" ? steps.app.managedBy.namespace : params.argoNamespace'
   - id: why
     title: Find the cause
     action: kubernetes.diagnose
-    with: { namespace: "${vars.space}", of: "${vars.name}", recent: "${params.recent}" }
+    with: { namespace: "${vars.space}", of: '${params.workload.startsWith("Application/") ? "" : vars.name}', recent: "${params.recent}" }
+  - set:                                  # the sync of an Application may also have broken a Service or a ConfigMap
+      causes: >-
+        steps.why.causes.filter(c, c.fix.action == "roll-back" && c.fix.object == vars.name && c.fix.namespace == vars.space
+        || params.workload.startsWith("Application/") && c.managedBy == steps.app.managedBy && c.fix.action in ["roll-back", "set-field"])
+  - set: { fix: "vars.causes[?0].optMap(c, c.fix)" }
+  - id: trace
+    title: Find the commit, and who would revert a rollback
+    when: steps.app.managedBy.tool != "" && !vars.name.startsWith("Pod/")
+    action: git.trace
+    with: { namespace: "${vars.fix.namespace.orValue(vars.space)}", object: "${vars.fix.object.orValue(vars.name)}",
+            action: '${vars.fix.action.orValue("roll-back")}', field: "${vars.fix.field}", value: "${vars.fix.after}",
+            toRevision: "${params.toRevision > 0 ? params.toRevision : vars.fix.toRevision.orValue(0)}", argoNamespace: "${params.argoNamespace}" }
+  - set:
+      way: steps.trace.way.orValue("direct")
+      argoIn: listed(steps.trace.deployer.namespace.orValue(""), listed(steps.app.managedBy.namespace, params.argoNamespace))
+      note: translated(steps.trace.note.optMap(n, n.en).orValue(""))
   - id: history
     when: vars.byArgo
     run: argocd-history
@@ -69,9 +86,11 @@ preflight:
 decide:
   - set:                                  # ids of Argo CD's history, or else revisions of the workload
       from: steps.history.present.orValue(vars.release.revision)
-      to: "vars.byArgo ? params.argoId.orValue(size(vars.release.passedOver) > 0 ? -1 : steps.history.previous.orValue(-1)) : vars.release.previous"
+      to: >-
+        !vars.byArgo ? vars.release.previous : params.argoId.orValue(size(vars.causes) == 0 || steps.history.previous.orValue(-1) < 0
+        ? steps.history.previous.orValue(-1) : steps.trace.deployer.goodSync.orValue(-1))
       at: steps.history.at.orValue(vars.release.at)
-      blamed: steps.why.causes.exists(c, c.fix.action == "roll-back" && c.fix.object == vars.name && c.fix.namespace == vars.space)
+      blamed: size(vars.causes) > 0
       named: params.toRevision > 0 || params.argoId.hasValue()
   - id: well
     when: params.onlyIfStuck && steps.app.done
@@ -80,16 +99,21 @@ decide:
     when: run.mode == "diagnose" && !vars.blamed && !vars.named
     finish: { outcome: handed-over, message: '${steps.why.finding.en} No evidence ties a failure to the present release of ${vars.name}. If you know better, execute this runbook.',
               next: workload-diagnose, with: { namespace: "${vars.space}", workload: "${vars.name}" } }
+  - id: inGit
+    when: vars.way == "git" && vars.blamed && !((params.urgent || vars.named) && steps.trace.deployer.pauseHolds.orValue(false))
+    finish: { outcome: handed-over, next: gitops-fix,
+              message: '${steps.why.finding.en}${params.urgent ? " A pause would not hold, so the fix has to go through Git." : ""}',
+              with: { namespace: "${vars.space}", only: '${vars.fix.object.orValue("")}', argoNamespace: "${vars.argoIn}",
+                      workload: '${params.workload.startsWith("Application/") ? "" : vars.name}' } }
   - id: elsewhere
-    when: steps.app.managedBy.tool in ["flux", "controller"]
-    finish: { outcome: handed-over, message: '${steps.app.managedBy.tool} ${steps.app.managedBy.name} would undo a rollback of ${vars.name}.
-              Revert the release of ${vars.at} there: ${listed(vars.release.differences.join("; "), "nothing in the pod template")}' }
+    when: 'vars.way == "corrected" && vars.blamed || (vars.byArgo ? !steps.trace.deployer.pauseHolds.orValue(false) : vars.way != "direct")'
+    finish: { outcome: handed-over, message: "A rollback of ${vars.name} in the cluster would not stay. ${steps.why.finding.en} ${vars.note.en}" }
   - id: known
     assert: >-
       vars.byArgo ? vars.to >= 0 && vars.named == params.argoId.hasValue() : vars.to > 0 && !params.argoId.hasValue()
     message: >-
-      It is not clear which revision to roll ${vars.name} back to: that revision is not kept or never worked, or the last change was a
-      rollback or a failed sync. Specify it with argoId under Argo CD, and with toRevision otherwise.
+      It is not clear which revision to roll ${vars.name} back to: that revision is not kept or never worked, the last change was a
+      rollback or a failed sync, or the sync that brought the fault is unknown. Specify it with argoId under Argo CD, and with toRevision otherwise.
   - id: old
     when: "!vars.named && !vars.blamed && vars.at + params.recent < now"
     finish:
@@ -102,8 +126,8 @@ decide:
     with: { images: "${vars.release.previousImages}", forwardOnly: "${vars.release.forwardOnly}" }
   - id: finding
     when: run.mode == "diagnose"
-    finish: { outcome: done, message: '${steps.why.finding.en} Release ${vars.from} of ${vars.name} was deployed at ${vars.at}. This run would roll back to ${vars.to};
-              check whether it migrated data.' }
+    finish: { outcome: done, message: '${steps.why.finding.en} This run would roll back to ${vars.to} from ${vars.from}, deployed at ${vars.at}
+              (${vars.byArgo ? "entries of the history of Application " + steps.app.managedBy.name : "revisions of " + vars.name}). Check whether it migrated data.' }
 
 act:
   - lock: workload/${vars.space}/${vars.name}
@@ -116,7 +140,8 @@ act:
             when: vars.byArgo
             run: argocd-roll-back         # needs approval, pauses auto-sync, rolls back
             with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}", from: "${vars.from}", to: "${vars.to}",
-                    serving: "${steps.app.available}" }
+                    serving: "${steps.app.available}", later: "${steps.trace.deployer.laterSyncs.orValue([]).filter(c, vars.blamed)}", object: "${vars.fix.object.orValue(vars.name)}",
+                    fix: '${vars.way == "git" && vars.blamed ? toJson(steps.trace.fix.value()) : ""}', steady: "${params.steady}" }
           - id: back
             title: Roll the workload back
             when: "!vars.byArgo"
@@ -141,11 +166,14 @@ verify:
               message: "${vars.name} runs release ${vars.to}, but its burn rate was NOT checked. Check it, and revert in Git before any sync." }
   - id: harm
     run: harm-is-gone
-    with: { namespace: "${vars.space}", workload: "${vars.name}", steady: "${params.steady}" }
+    with: { namespace: "${vars.space}", workload: '${params.workload.startsWith("Application/") ? "" : vars.name}', steady: "${params.steady}" }
+  - set:
+      left: >-
+        translated(steps.argo.paused.orValue(false) ? "Auto-sync is paused until Git no longer has the fault; tasuki temporary shows what that waits for."
+        : vars.byArgo ? "Revert the bad release at its source." : steps.trace.note.optMap(n, n.en).orValue("Revert the bad release at its source."))
   - id: rolledBack
     finish:
       outcome: done
       verified: ${steps.harm.gone}
       message: >-
-        The pods of ${vars.name} are healthy on release ${vars.to}. ${steps.harm.summary.en} Revert the bad release in Git.
-        If Argo CD's auto-sync was paused, switch it on only after that: before, it would deploy the bad release again.
+        The pods of ${vars.name} are healthy on release ${vars.to}. ${steps.harm.summary.en} ${vars.left.en}

@@ -2,7 +2,8 @@ texts: ja
 title: メモリ不足や Eviction が起きた Pod の復旧
 summary: >-
   コンテナがメモリ上限で強制終了される場合、承認後に上限を 1.5 倍にし、Pod を入れ替えます。
-  新しい上限は残り、Argo CD の自動同期は Git に反映するまで停止したままにします。
+  tasuki.yml で宣言されたリポジトリから Argo CD や Flux がデプロイしている場合は、urgent を指定しない限り gitops-fix を提案します。
+  Argo CD の自動同期は、一時停止が維持されることを確認したうえで、Git に上限が反映されるまで停止します。
   inPlace を指定すると稼働中の Pod だけをリサイズします。これは Flux や Operator の管理下でも使えます。
   Eviction の場合は、承認後に Failed の Pod をすべて削除します。逼迫が続くノードには node-retire を提案します。
   両方が起きている場合、1 回の実行で扱うのは片方です。稼働中で Ready でない Pod の異常を優先し、なければ新しいほうを扱います。
@@ -24,11 +25,12 @@ readable.message: >-
   ${params.workload} を読み取れません${failure.find == "denied" ? "（アクセスが拒否されました）" : "（" + failure.find + "）"}。
 proof.title: ログ、マニフェスト、イベントを保全
 usual.title: この Pod 1 個のメモリ使用量を確認（最長 7 日間）
-raise.gate: ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されています。上限を ${vars.newMi}Mi に上げ、Pod を入れ替えますか？上限と同じ値の request も同様に上げます。Argo CD 管理下では自動同期を停止し、停止したままにします。
+raise.gate: >-
+  ${vars.app.workload} は ${vars.oldMi}Mi で強制終了されています。上限を ${vars.newMi}Mi に上げ、Pod を入れ替えますか？上限と同じ値の request も同様に上げます。${vars.pauses ? "自動同期は一時停止し、Git の上限が変わり、同期でほかのオブジェクトが変わらなければ、再承認なしで再開します。" : ""}
 pause.title: Argo CD の自動同期を停止
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
 raised.message: >-
-  ${vars.app.workload} の Pod は ${vars.newMi}Mi で正常です。${steps.harm.summary.ja}次のデプロイで戻らないよう、上限をマニフェストに反映してください。Argo CD の自動同期を停止した場合は、その後に再開してください。
+  ${vars.app.workload} の Pod は ${vars.newMi}Mi で正常です。${steps.harm.summary.ja}${vars.left.ja}
 raise.title: メモリの上限を引き上げ
 why.title: 原因を診断
 well.message: ${steps.why.finding.ja}
@@ -36,8 +38,14 @@ pressed.message: ${steps.why.finding.ja}
 other.message: ${steps.why.finding.ja}
 findingEvicted.message: ${steps.why.finding.ja}
 byHand.message: >-
-  ${steps.why.finding.ja}リソースは管理元で変更してください。単独の Pod、init コンテナ、ロールアウト途中、Flux
-  や Operator の管理下（inPlace を除く）では Tasuki は変更しません。${vars.owner.name}
+  ${steps.why.finding.ja}リソースは管理元で変更してください。単独の Pod、init コンテナ、ロールアウト途中では Tasuki は変更しません。
+parameters.urgent: Argo CD 管理下で、Git を待たずに自動同期を止めて上限を引き上げる
+trace.title: 新しい上限を元に戻すコントローラーを確認
+inGit.message: '${steps.why.finding.ja}${params.urgent ? "一時停止は維持されないため、Git で修正する必要があります。" : ""}'
+elsewhere.message: ${steps.why.finding.ja}${vars.note.ja}
 finding.message: >-
   ${steps.why.finding.ja}この Pod の使用量の p99 は ${listed(steps.usual.mi.orValue(""), "未計測")} です。${vars.cause.fix.after == string(vars.newMi) + "Mi"
   ? "" : "実行すると上限を " + string(vars.newMi) + "Mi に上げます。"}
+words:
+  Auto-sync is paused until Git has the limit too; tasuki temporary shows what that waits for.: Git に上限が反映されるまで自動同期は一時停止します。状況は tasuki temporary で確認できます。
+  Put the limit into its manifest, or the next deployment may revert it.: 次のデプロイで戻らないよう、上限をマニフェストに反映してください。

@@ -9,6 +9,8 @@ given:
       { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
         release: { revision: 41 }, fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137,
         memoryLimitBytes: 268435456 } }
+    trace: { way: pause, deployer: { kind: Application, namespace: argocd, name: shop, pauseHolds: true } }
+    pause: { revision: b }
     workload-fails/latest: { failing: 1 }
     usual: { found: true, value: 250.4 }
     memory-fits/nodes: { items: [{ ready: true, allocatableMemoryBytes: 8589934592 }] }
@@ -152,7 +154,17 @@ cases:
         { workload: Deployment/api, desired: 3, failing: 1, namespace: shop, lastRestart: now-2m,
           managedBy: { tool: flux }, release: { revision: 41 },
           fault: { pod: api-1, container: api, ended: OOMKilled, exitCode: 137, memoryLimitBytes: 268435456 } }
-    expect: { outcome: handed-over, message: "at their source", ran: [] }
+      trace: { way: manual, note: { en: "The manifest is in apps/shop/." } }
+    expect: { outcome: handed-over, message: "The manifest is in apps/shop/", ran: [] }
+
+  - name: even an urgent limit goes through Git where a pause would not hold
+    params: { urgent: true }
+    answers:
+      find:
+        { workload: Deployment/api, namespace: shop, managedBy: { tool: argocd, name: shop },
+          fault: { pod: api-1, container: api, ended: OOMKilled, memoryLimitBytes: 268435456 } }
+      trace: { way: git }
+    expect: { outcome: handed-over, message: "A pause would not hold", states: { inGit: done }, ran: [] }
 
   - name: a node has evicted nothing
     answers:

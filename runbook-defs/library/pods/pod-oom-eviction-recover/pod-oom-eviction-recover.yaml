@@ -3,8 +3,9 @@ title: Recover pods that run out of memory or are evicted
 category: pods
 owner: "@platform-sre"
 summary: >-
-  If a container is killed at its memory limit, raises the limit by 50 % after approval, which replaces the pods. The new limit stays, and
-  Argo CD's auto-sync stays paused until you have committed the limit to Git. With inPlace it resizes only the running pods, also under Flux
+  If a container is killed at its memory limit, raises the limit by 50 % after approval, which replaces the pods. If Argo CD or Flux
+  deploys it from a repository that tasuki.yml declares, it proposes gitops-fix instead, unless "urgent" is set. Argo CD's auto-sync is
+  paused, provided that the pause would hold, until Git has the limit too. With inPlace it resizes only the running pods, also under Flux
   or an operator. If pods were evicted, it deletes all failed pods of the workload after approval. For a node that is still under pressure
   it proposes node-retire. If both happened, a run handles one: the failure of a running pod that is not Ready, or otherwise the later one.
   A memory leak needs manual work. For an autoscaler at its maximum, use pod-pending-resolve.
@@ -21,6 +22,7 @@ parameters:
     description: Such as Deployment/api or Pod/NAME; Node/NAME for a workload evicted from that node
   percent: { type: int, default: 150, min: 110, max: 200, description: The new limit in percent of the present one }
   inPlace: { type: bool, default: false, description: Resize the running pods and leave the template; needs Kubernetes 1.33 }
+  urgent: { type: bool, default: false, description: Under Argo CD pause auto-sync and raise the limit without waiting for Git }
   downtime: { type: bool, default: false, description: Accept a rollout that leaves too few pods }
   argoNamespace: { type: name, default: argocd, description: Where Argo CD runs }
   steady: { type: duration, default: 30m, min: 5s, max: 1h, description: How long it must stay healthy }
@@ -82,9 +84,28 @@ decide:
   - id: byHand
     when: >-
       vars.app.workload.startsWith("Pod/") || vars.fault.status != "Evicted"
-      && (vars.oldMi == 0 || vars.fault.init || vars.app.olderFailing > 0 || !params.inPlace && vars.owner.tool in ["flux", "controller"])
+      && (vars.oldMi == 0 || vars.fault.init || vars.app.olderFailing > 0)
     finish: { outcome: handed-over, message: '${steps.why.finding.en} Set its resources at their source: Tasuki does not for a
-              single pod, an init container, an unfinished rollout, or (without inPlace) Flux or an operator. ${vars.owner.name}' }
+              single pod, an init container or an unfinished rollout.' }
+  - id: trace
+    title: Find out who would revert a new limit
+    when: vars.owner.tool != "" && vars.fault.status != "Evicted" && !params.inPlace
+    action: git.trace
+    with: { namespace: "${vars.app.namespace}", object: "${vars.app.workload}", action: raise-memory, container: "${vars.fault.container}",
+            value: "${vars.newMi}Mi", argoNamespace: "${params.argoNamespace}" }
+  - set:
+      way: steps.trace.way.orValue("direct")
+      pauses: steps.trace.deployer.pauseHolds.orValue(false)
+      argoIn: listed(steps.trace.deployer.namespace.orValue(""), params.argoNamespace)
+      note: translated(steps.trace.note.optMap(n, n.en).orValue(""))
+  - id: inGit
+    when: vars.way == "git" && !(params.urgent && vars.pauses)
+    finish: { outcome: handed-over, next: gitops-fix,
+              message: '${steps.why.finding.en}${params.urgent ? " A pause would not hold, so the fix has to go through Git." : ""}',
+              with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", argoNamespace: "${vars.argoIn}" } }
+  - id: elsewhere
+    when: vars.way in ["manual", "corrected"]
+    finish: { outcome: handed-over, message: "${steps.why.finding.en} ${vars.note.en}" }
 
 act:
   - id: findingEvicted
@@ -120,7 +141,8 @@ act:
         title: Raise the memory limit
         gate: >-
           ${vars.app.workload} is killed at ${vars.oldMi}Mi. Raise the limit to ${vars.newMi}Mi and replace its pods?
-          A request that equals the limit grows with it. If Argo CD manages it, auto-sync is paused and stays paused.
+          A request that equals the limit grows with it.${vars.pauses
+          ? " Auto-sync is paused, and is restored without another approval once Git has another limit and a sync would change no other object." : ""}
         guards:
           - memory-fits: { limitMi: "${vars.newMi}", moreMi: "${vars.moreMi}" }
           - workload-may-roll:
@@ -129,11 +151,14 @@ act:
         steps:
           - id: pause
             title: Pause Argo CD's auto-sync
-            when: vars.owner.tool == "argocd"
+            when: vars.pauses
             action: argocd.pause-autosync
-            with:
-              application: ${vars.owner.name}
-              namespace: '${vars.owner.namespace != "" ? vars.owner.namespace : params.argoNamespace}'
+            with: { application: "${vars.owner.name}", namespace: "${vars.argoIn}" }
+          - id: ends
+            when: steps.pause.changed.orValue(false)
+            run: autosync-pause-end
+            with: { namespace: "${vars.argoIn}", application: "${vars.owner.name}", revision: '${steps.pause.revision.orValue("")}',
+                    object: "${vars.app.workload}", fix: '${vars.way == "git" ? toJson(steps.trace.fix.value()) : ""}', steady: "${params.steady}" }
           - id: memory
             run: workload-set-memory
             with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", container: "${vars.fault.container}",
@@ -146,10 +171,13 @@ act:
   - id: harm
     run: harm-is-gone
     with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", steady: "${params.steady}" }
+  - set:
+      left: >-
+        translated(steps.pause.changed.orValue(false) ? "Auto-sync is paused until Git has the limit too; tasuki temporary shows what that waits for."
+        : steps.trace.note.optMap(n, n.en).orValue("Put the limit into its manifest, or the next deployment may revert it."))
   - id: raised
     finish:
       outcome: done
       verified: ${steps.harm.gone}
       message: >-
-        The pods of ${vars.app.workload} are healthy with ${vars.newMi}Mi. ${steps.harm.summary.en} Put the limit into its manifest,
-        or the next deployment reverts it. If Argo CD's auto-sync was paused, switch it on after that.
+        The pods of ${vars.app.workload} are healthy with ${vars.newMi}Mi. ${steps.harm.summary.en} ${vars.left.en}

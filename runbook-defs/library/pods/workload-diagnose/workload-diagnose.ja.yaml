@@ -4,8 +4,8 @@ summary: >-
   Pod、Service、設定、ログ、メトリクスからエラーや遅延をたどり、原因を最大 3 つ特定します。すべての Pod が Ready でも調べられます。
   原因ごとに承認を得て、リリースの切り戻し、メモリ上限・CPU 上限・クォータの引き上げ、レプリカの追加、Pod の再起動、ノードの cordon 解除、
   taint の削除、Service のセレクターなどの復元を行います。値が候補にすぎない場合は、フォームで確認します。
-  その後、原因が解消したままであることを確認し、障害の解消を測定します。容量が尽きそうなボリュームや不調なノードは専用のランブックに、
-  その他の原因と、GitOps やオペレーターが管理するオブジェクトは、手順を示して引き継ぎます。原因が見つからなくても、正常とは限りません。
+  その後、原因が解消したままであることを確認し、障害の解消を測定します。容量が尽きそうなボリューム、不調なノード、Git にある原因は専用のランブックに、
+  その他の原因と、コントローラーが元に戻すフィールドは、手順を示して引き継ぎます。原因が見つからなくても、正常とは限りません。
 symptoms.1: サービスのエラー率が高い
 symptoms.2: Pod は Ready なのにリクエストが失敗する
 symptoms.3: Service にエンドポイントがない
@@ -33,8 +33,12 @@ fixed.message: >-
   ${steps.harm.gone ? "修正済み:" : "変更対象:"} ${vars.fixes.map(c, c.fix.object).join(", ")}。${steps.harm.summary.ja}デプロイ元にも同じ変更を反映してください。
 around.title: 周辺の状況を確認
 elsewhere.title: 最初の原因を、適したランブックとともに引き継ぐ
-release.message: ${vars.found.ja}
-memory.message: ${vars.found.ja}
+release.message: ${vars.found.ja}${vars.note.ja}
+memory.message: ${vars.found.ja}${vars.note.ja}
+trace.title: 原因のコミットと、修正が維持される方法を確認
+inGit.message: ${vars.found.ja}
+sync.message: ${vars.found.ja}${vars.note.ja}
+unsynced.message: ${vars.found.ja}${vars.note.ja}
 node.message: ${vars.found.ja}
 webhook.message: ${vars.found.ja}
 policy.message: ${vars.found.ja}
@@ -43,7 +47,7 @@ slowNode.message: ${vars.found.ja}
 neighbour.message: ${vars.found.ja}
 volume.message: ${vars.found.ja}
 last.title: ほかに残っている問題を確認
-byHand.message: ${vars.found.ja}
+byHand.message: ${vars.found.ja}${vars.note.ja}
 before.title: 診断結果を証跡として保全
 nodes.title: ノードへの Pod の配置を許可
 fields.title: フィールドを設定

@@ -180,7 +180,20 @@ cases:
       why:
         finding: { en: make the change there }
         causes: [{ kind: service-selector, related: true, managedBy: { tool: argocd }, fix: { action: set-field, namespace: shop, object: Service/api } }]
+      trace: { way: manual }
     expect: { outcome: handed-over, message: make the change there, ran: [] }
+
+  - name: a fault in a declared repository goes to gitops-fix
+    answers:
+      why: { causes: [{ kind: service-selector, related: true, managedBy: { tool: flux }, fix: { action: set-field, namespace: shop, object: Service/api } }] }
+      trace: { way: git }
+    expect: { outcome: handed-over, states: { inGit: done }, ran: [] }
+
+  - name: without the repository, the sync that broke a Service goes to release-rollback
+    answers:
+      why: { causes: [{ kind: service-selector, related: true, managedBy: { tool: argocd, name: shop }, fix: { action: set-field, namespace: shop, object: Service/api } }] }
+      trace: { way: pause, deployer: { goodSync: 3 } }
+    expect: { outcome: handed-over, states: { sync: done }, ran: [] }
 
   - name: a Role is changed only on request
     answers:
@@ -328,11 +341,13 @@ cases:
   - name: a release of Argo CD goes to release-rollback
     answers:
       why: { causes: [{ related: true, kind: release, managedBy: { tool: argocd }, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
+      trace: { way: pause }
     expect: { outcome: handed-over, states: { release: done }, ran: [] }
 
   - name: a limit of Argo CD goes to pod-oom-eviction-recover
     answers:
       why: { causes: [{ related: true, kind: memory-limit, managedBy: { tool: argocd }, fix: { action: raise-memory, namespace: shop, object: Deployment/api } }] }
+      trace: { way: pause }
     expect: { outcome: handed-over, states: { memory: done }, ran: [] }
 
   - name: a node that is down goes to node-replace

@@ -6,8 +6,8 @@ summary: >-
   Follows errors and slowness through pods, Services, configuration, logs and metrics, also when every pod is Ready, and names
   up to three causes. After approval of each, it rolls a release back, raises a memory limit, CPU limit or quota, adds replicas,
   restarts pods, uncordons nodes, removes a taint, or puts back a field such as a Service's selector. A form confirms a value
-  that is only a suggestion. Then it checks that the cause stays gone, and measures that the harm is gone. A filling volume or
-  a bad node is handed over to its runbook; other causes, and objects that GitOps or an operator manages, with instructions.
+  that is only a suggestion. Then it checks that the cause stays gone, and measures that the harm is gone. A filling volume, a
+  bad node or a fault in Git is handed over to its runbook; other causes, and fields that a controller would revert, with instructions.
   Finding no cause is not an all-clear.
 symptoms:
   - service has a high error rate
@@ -117,14 +117,37 @@ decide:
           home: listed(vars.related[0].fix.namespace, vars.related[0].namespace)
           object: listed(vars.related[0].fix.object, vars.related[0].object)
       - set: { name: 'vars.object.split("/")[?1].orValue("")' }
+      - id: trace
+        title: Find the commit, and the way in which a fix would stay
+        when: vars.tool != "" && vars.action in ["roll-back", "set-field", "raise-memory", "raise-cpu", "raise-quota"]
+        action: git.trace
+        with: { namespace: "${vars.related[0].fix.namespace}", object: "${vars.object}", action: "${vars.action}", field: "${vars.related[0].fix.field}",
+                container: "${vars.related[0].fix.container}", toRevision: "${vars.related[0].fix.toRevision}", value: "${vars.related[0].fix.after}" }
+        on-failure: continue
+      - set:
+          way: 'steps.trace.way.orValue(vars.tool == "argocd" ? "pause" : "manual")'
+          note: translated(steps.trace.note.optMap(n, " " + n.en).orValue(""))
+          argoIn: listed(steps.trace.deployer.namespace.orValue(""), "argocd")
+      - id: inGit
+        when: vars.way == "git" && vars.object.split("/")[0] != "Role" && vars.home != "kube-system"
+        finish: { outcome: handed-over, message: "${vars.found.en}", next: gitops-fix,
+                  with: { namespace: "${params.namespace}", workload: "${params.workload}", only: "${vars.object}" } }
       - id: release
-        when: vars.action == "roll-back" && vars.tool == "argocd"
-        finish: { outcome: handed-over, message: "${vars.found.en}", next: release-rollback,
+        when: vars.action == "roll-back" && vars.way in ["pause", "direct"]
+        finish: { outcome: handed-over, message: "${vars.found.en}${vars.note.en}", next: release-rollback,
                   with: { namespace: "${vars.home}", workload: "${vars.object}" } }
       - id: memory
-        when: vars.action == "raise-memory" && vars.tool == "argocd"
-        finish: { outcome: handed-over, message: "${vars.found.en}", next: pod-oom-eviction-recover,
+        when: vars.action == "raise-memory" && vars.way in ["pause", "direct"]
+        finish: { outcome: handed-over, message: "${vars.found.en}${vars.note.en}", next: pod-oom-eviction-recover,
                   with: { namespace: "${vars.home}", workload: "${vars.object}" } }
+      - id: sync
+        when: vars.action == "set-field" && vars.way == "pause" && steps.trace.deployer.goodSync.orValue(-1) >= 0
+        finish: { outcome: handed-over, message: "${vars.found.en}${vars.note.en}", next: release-rollback,
+                  with: { namespace: "${vars.home}", workload: "Application/${vars.related[0].managedBy.name}", argoNamespace: "${vars.argoIn}" } }
+      - id: unsynced
+        when: vars.way == "corrected" && vars.tool == "argocd"
+        finish: { outcome: handed-over, message: "${vars.found.en}${vars.note.en}", next: argocd-sync-recover,
+                  with: { application: "${vars.related[0].managedBy.name}", namespace: "${vars.argoIn}" } }
       - id: node
         when: vars.kind == "node-down" && vars.object.startsWith("Node/")
         finish: { outcome: handed-over, message: "${vars.found.en}", next: node-replace, with: { node: "${vars.name}" } }
@@ -151,7 +174,7 @@ decide:
         finish: { outcome: handed-over, message: "${vars.found.en}", next: batch-rerun,
                   with: { namespace: "${vars.home}", job: "${vars.name}" } }
       - id: byHand
-        finish: { outcome: handed-over, message: "${vars.found.en}" }
+        finish: { outcome: handed-over, message: "${vars.found.en}${vars.note.en}" }
   - id: finding
     when: run.mode == "diagnose"
     finish: { outcome: done, message: '${vars.found.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.' }

@@ -36,13 +36,13 @@ finding.message: >-
   に移します。移行先が負荷に耐えられるかと、ルートの変更者を確認してください。
 sized.message: ${vars.to} の負荷が 2 倍を超えます（${vars.shown.ja}）。必要な Ready な Pod の数を pods=N で指定して、もう一度開始してください。
 sealed.evidence: 変更前の宛先と重み
-move.gate: ${vars.from} の全トラフィックを ${vars.to} に移しますか？ 現在は ${vars.shown.ja}。Argo CD 管理下では自動同期を停止し、停止したままにします。
+move.gate: ${vars.from} の全トラフィックを ${vars.to} に移しますか？ 現在は ${vars.shown.ja}。Argo CD 管理下では自動同期を一時停止し、Git がクラスターと一致したら再承認なしで再開します。
 pause.title: Argo CD の自動同期を停止
 errors.title: Istio のエラーの解消を確認（Prometheus にある場合）
 unchecked.message: >-
   変更は完了しましたが、エラー率は未確認です。手作業で確認してください。${params.restart == ""
-  ? "新しい重みを Git に反映し、Argo CD の自動同期を停止した場合はその後に再開してください。" : ""}
-moved.message: トラフィックを移しました。新しい重みを Git に反映し、Argo CD の自動同期を停止した場合はその後に再開してください。
+  ? "新しい重みを Git に反映してください。一時停止した自動同期はその後に再開されます。" : ""}
+moved.message: トラフィックを移しました。新しい重みを Git に反映してください。一時停止した自動同期はその後に再開されます。
 move.title: トラフィックを移行
 restarted.message: ${params.restart} を再起動し、${params.service} のエラー率は ${limits.errorPercent} % 未満です。ルートは変更していません。
 control.title: メッシュのコントロールプレーンを確認

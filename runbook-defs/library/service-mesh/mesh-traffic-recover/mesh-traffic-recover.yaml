@@ -125,7 +125,7 @@ steps:                                    # a false assert undoes and ends the r
         title: Move the traffic
         gate: >-
           Move all traffic of ${vars.from} to ${vars.to}? Now ${vars.shown.en}.
-          If Argo CD manages it, auto-sync is paused and stays paused.
+          If Argo CD manages it, auto-sync is paused, and is restored without another approval once Git matches the cluster.
         guards:
           - mesh-has-room:
               { namespace: "${params.namespace}", service: "${params.service}", to: "${vars.to}", pods: "${vars.pods}" }
@@ -137,6 +137,11 @@ steps:                                    # a false assert undoes and ends the r
             with:
               application: ${vars.owner.name}
               namespace: '${vars.owner.namespace != "" ? vars.owner.namespace : params.argoNamespace}'
+          - id: ends
+            when: steps.pause.changed.orValue(false)
+            run: autosync-pause-end
+            with: { application: "${vars.owner.name}", namespace: "${listed(vars.owner.namespace, params.argoNamespace)}",
+                    revision: '${steps.pause.revision.orValue("")}' }
           - id: traffic
             title: Change the weights
             run: mesh-shift-in-steps
@@ -154,11 +159,11 @@ steps:                                    # a false assert undoes and ends the r
       outcome: done
       message: >-
         The change is made, but the error rate was NOT checked. Check it.${params.restart == "" ? " Put the new weights
-        into Git; if Argo CD's auto-sync was paused, switch it on after that." : ""}
+        into Git; a paused auto-sync is restored after that." : ""}
   - id: moved
     when: params.restart == ""
     finish:
       outcome: done
-      message: The traffic is moved. Commit the new weights to Git; if Argo CD's auto-sync was paused, switch it on after that.
+      message: The traffic is moved. Commit the new weights to Git; a paused auto-sync is restored after that.
   - id: restarted
     finish: { outcome: done, message: "${params.restart} is restarted, and the error rate of ${params.service} is under ${limits.errorPercent} %. No route was changed." }

@@ -1,6 +1,9 @@
 package dev.tasuki.activities.diagnosis;
 
 import dev.tasuki.activities.diagnosis.metrics.MetricSources;
+import dev.tasuki.activities.git.GitRepositories;
+import dev.tasuki.activities.gitops.FindingOrigins;
+import dev.tasuki.activities.gitops.Tracer;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activity.Attempt;
@@ -17,17 +20,22 @@ import java.time.InstantSource;
 
 /** Gathers a snapshot and applies the rules to it. */
 public record DiagnoseHandler(
-    KubernetesClients clients, MonitoringApis monitoring, InstantSource clock)
+    KubernetesClients clients,
+    MonitoringApis monitoring,
+    GitRepositories repositories,
+    InstantSource clock)
     implements ReadingHandler<Diagnose.Input, Diagnose.Output> {
   private static final int MOST_ATTEMPTS = 3;
 
   @Override
   public Diagnose.Output read(Diagnose.Input input, Attempt attempt) {
     KubernetesClient client = clients.reading(attempt.call());
-    return judge(
+    Snapshot snapshot =
         new Gatherer(client, clock, MetricSources.configured(monitoring, attempt, client))
-            .gather(input),
-        attempt.readAttempt());
+            .gather(input);
+    return FindingOrigins.add(
+        judge(snapshot, attempt.readAttempt()),
+        new Tracer(client, repositories, attempt.call().target(), clock));
   }
 
   static Diagnose.Output judge(Snapshot snapshot, int attempt) {

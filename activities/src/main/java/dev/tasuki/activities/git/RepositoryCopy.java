@@ -11,6 +11,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -214,23 +215,22 @@ public final class RepositoryCopy {
     try (Transport transport = http.open(git, Optional.of(attempt))) {
       transport.push(NullProgressMonitor.INSTANCE, List.of(update));
     }
-    switch (update.getStatus()) {
-      case OK, UP_TO_DATE, NON_EXISTING -> {}
-      case REJECTED_REMOTE_CHANGED ->
-          throw new RunbookException(
-              RunbookError.TARGET_TRANSIENT, Text.of("git.moved", declared.project(), branch));
-      default ->
-          throw new RunbookException(
-              RunbookError.TARGET_DENIED,
-              Text.of(
-                  "git.rejected",
-                  declared.project(),
-                  branch,
-                  OutsideText.line(
-                      Masks.over(
-                          Objects.requireNonNullElse(
-                              update.getMessage(), update.getStatus().name())),
-                      300)));
+    if (EnumSet.of(
+            RemoteRefUpdate.Status.OK,
+            RemoteRefUpdate.Status.UP_TO_DATE,
+            RemoteRefUpdate.Status.NON_EXISTING)
+        .contains(update.getStatus())) {
+      return;
     }
+    // Each server has its own words for a branch that moved while the push was on its way.
+    if (!find(branch).map(RevCommit::name).orElse(ObjectId.zeroId().name()).equals(from.name())) {
+      throw new RunbookException(
+          RunbookError.TARGET_TRANSIENT, Text.of("git.moved", declared.project(), branch));
+    }
+    String said = Objects.requireNonNullElse(update.getMessage(), update.getStatus().name());
+    throw new RunbookException(
+        RunbookError.TARGET_DENIED,
+        Text.of(
+            "git.rejected", declared.project(), branch, OutsideText.line(Masks.over(said), 300)));
   }
 }

@@ -42,7 +42,8 @@ public record TreeEdits(RepositoryCopy copy) {
           Text.of("git.not-on-branch", ShortHash.of(faulty.name()), RepositoryCopy.DEPTH));
     }
     List<DirCacheEditor.PathEdit> back = new ArrayList<>();
-    for (DiffEntry change : copy.changes(faulty.getTree(), parent.get().getTree())) {
+    List<DiffEntry> changes = copy.changes(faulty.getTree(), parent.get().getTree());
+    for (DiffEntry change : changes) {
       String path = RepositoryCopy.path(change);
       if (copy.declared().allows(path)) {
         back.add(
@@ -50,6 +51,13 @@ public record TreeEdits(RepositoryCopy copy) {
                 ? new DirCacheEditor.DeletePath(path)
                 : put(path, change.getNewId().toObjectId(), change.getNewMode()));
       }
+    }
+    if (back.isEmpty() && !changes.isEmpty()) {
+      return new NewTree.Stuck(
+          Text.of(
+              "git.undeclared-path",
+              OutsideText.line(RepositoryCopy.path(changes.getFirst()), 200),
+              copy.declared().name()));
     }
     ResolveMerger merger = (ResolveMerger) MergeStrategy.RESOLVE.newMerger(copy.git(), true);
     merger.setBase(faulty);

@@ -7,7 +7,13 @@ import dev.tasuki.activities.git.pull.ClosePullRequestHandler;
 import dev.tasuki.activities.git.pull.MergePullRequestHandler;
 import dev.tasuki.activities.git.pull.OpenPullRequestHandler;
 import dev.tasuki.activities.git.pull.ReadPullRequestHandler;
+import dev.tasuki.activities.gitops.ReadPauseStatusHandler;
+import dev.tasuki.activities.gitops.ReadSyncStatusHandler;
+import dev.tasuki.activities.gitops.RefreshSourceHandler;
+import dev.tasuki.activities.gitops.TraceFaultHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.argocd.EndPauseHandler;
+import dev.tasuki.activities.kubernetes.argocd.RestoreAutosyncHandler;
 import dev.tasuki.activity.ActionHandler;
 import java.time.InstantSource;
 import java.util.List;
@@ -24,6 +30,12 @@ public final class GitHandlers {
         new OpenPullRequestHandler(repositories),
         new ClosePullRequestHandler(repositories),
         new ReadPullRequestHandler(repositories),
-        new MergePullRequestHandler(repositories));
+        new MergePullRequestHandler(repositories),
+        new TraceFaultHandler(clusters, repositories, clock),
+        new RefreshSourceHandler(clusters),
+        new ReadSyncStatusHandler(clusters, repositories),
+        new ReadPauseStatusHandler(clusters, repositories),
+        new EndPauseHandler(clusters),
+        new RestoreAutosyncHandler(clusters));
   }
 }

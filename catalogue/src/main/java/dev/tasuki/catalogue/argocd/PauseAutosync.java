@@ -12,11 +12,18 @@ import dev.tasuki.catalogue.TypeName;
 /**
  * {@code argocd.pause-autosync}: sets {@code syncPolicy.automated.enabled: false}; prune and
  * self-heal settings stay. One that does not sync by itself is reported as unchanged. {@code
- * TARGET_INVALID} where Argo CD is too old to know {@code enabled}, and would go on.
+ * TARGET_INVALID} where Argo CD is too old to know {@code enabled}, and would go on, or where an
+ * ApplicationSet or a parent would switch it on again.
  */
 public final class PauseAutosync {
   /** Annotation that names the run that paused an Application. */
   public static final String OWNER_ANNOTATION = "tasuki.dev/autosync-paused-by";
+
+  /**
+   * Annotation with the revision at the pause, the digest of the spec, and what {@code enabled}
+   * was, if anything.
+   */
+  public static final String BEFORE_ANNOTATION = "tasuki.dev/autosync-before";
 
   /** Approval fact: UID of the Application. */
   public static final String UID = "uid";
@@ -31,8 +38,10 @@ public final class PauseAutosync {
           .undoneBy("argocd.resume-autosync", "application", "namespace")
           .dryRun(Fidelity.FULL)
           .rbac("argoproj.io", "applications", "get", "patch")
+          .rbac("argoproj.io", "applicationsets", "get")
           .approvalRestsOn(UID)
-          .manual("argocd app set ${input.application} --sync-policy none")
+          .manual(
+              "kubectl patch application ${input.application} --namespace=${input.namespace} --type=merge --patch='{\"spec\":{\"syncPolicy\":{\"automated\":{\"enabled\":false}}}}'")
           .build();
 
   private PauseAutosync() {}

@@ -25,7 +25,8 @@ public final class ResumeAutosync {
           .dryRun(Fidelity.FULL)
           .rbac("argoproj.io", "applications", "get", "patch")
           .approvalRestsOn(PauseAutosync.UID)
-          .manual("argocd app set ${input.application} --sync-policy automated")
+          .manual(
+              "kubectl patch application ${input.application} --namespace=${input.namespace} --type=merge --patch='{\"spec\":{\"syncPolicy\":{\"automated\":{\"enabled\":null}}}}'")
           .build();
 
   private ResumeAutosync() {}

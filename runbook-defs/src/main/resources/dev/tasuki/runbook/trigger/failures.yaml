@@ -225,6 +225,11 @@ argocd-sync:
   name: argocd(app|application|service)(sync|outofsync|notsynced|unknown)
   metric: argocd.*(appsync|syncstatus)
   examples: [ArgoCdAppSyncFailed, ArgoCdAppOutOfSync, ArgoCdAppUnknown, ArgocdServiceNotSynced]
+argocd-autosync-off:
+  means: The auto-sync of an Application of Argo CD is switched off
+  about: application
+  name: argocd(app|application)autosync(disabled|off)
+  examples: [ArgoCdAppAutoSyncDisabled]
 argocd-unhealthy:
   means: An Application of Argo CD is degraded or keeps progressing
   about: application

@@ -55,12 +55,6 @@ record ArgoApplication(GenericKubernetesResource object) {
     return Metadata.annotation(object, PauseAutosync.OWNER_ANNOTATION);
   }
 
-  /** Who keeps the Application itself as somewhere else says, and would take changes back. */
-  Optional<String> owner() {
-    return Metadata.controllerOf(object.getMetadata())
-        .map(owner -> "%s \"%s\"".formatted(owner.getKind(), owner.getName()));
-  }
-
   List<SortedMap<String, Object>> sources() {
     return sources(Tree.map(object, "spec"));
   }

@@ -1,10 +1,11 @@
 package dev.tasuki.activities.kubernetes.argocd;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.control.Control;
+import dev.tasuki.activities.kubernetes.control.Controllers;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.RunMark;
-import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
 import dev.tasuki.catalogue.argocd.PauseAutosync;
@@ -12,10 +13,11 @@ import dev.tasuki.catalogue.argocd.PauseAutosync.Input;
 import dev.tasuki.catalogue.argocd.PauseAutosync.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Switches the automated sync of an Application off, once, and marks it as this run's. */
 public record PauseAutosyncHandler(KubernetesClients clients)
@@ -35,15 +37,18 @@ public record PauseAutosyncHandler(KubernetesClients clients)
           new Output(ours, revision(read)),
           ours);
     }
-    List<Text> effects = new ArrayList<>();
-    effects.add(Text.of("argocd.pause", input.application(), revision(read)));
-    read.owner().ifPresent(owner -> effects.add(Text.of("argocd.owner", owner)));
+    Optional<Control> against =
+        new Controllers(clients.reading(attempt.call()), input.namespace())
+            .againstPause(Json.mapper().valueToTree(read.object()));
+    if (against.isPresent()) {
+      throw new RunbookException(RunbookError.TARGET_INVALID, against.get().whyNoPause());
+    }
     return Prepared.change(
             identity(read),
-            effects,
+            List.of(Text.of("argocd.pause", input.application(), revision(read))),
             () -> {
               rehearse(place, read, mark);
-              var _ = place.merge(read.object(), patch(mark), "");
+              var _ = place.merge(read.object(), new AutosyncPause(read).beginning(mark), "");
               return new Output(true, revision(read));
             })
         .rehearsedUnlessDiagnosing(attempt.call(), () -> rehearse(place, read, mark));
@@ -51,17 +56,11 @@ public record PauseAutosyncHandler(KubernetesClients clients)
 
   /** A server that does not know the field forgets it, and the sync would go on. */
   private static void rehearse(OneObject place, ArgoApplication read, String mark) {
-    if (new ArgoApplication(place.rehearseMerge(read.object(), patch(mark), "")).syncsByItself()) {
+    if (new ArgoApplication(
+            place.rehearseMerge(read.object(), new AutosyncPause(read).beginning(mark), ""))
+        .syncsByItself()) {
       throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("argocd.too-old"));
     }
-  }
-
-  private static Map<String, Object> patch(String mark) {
-    return Map.of(
-        "metadata",
-        Map.of("annotations", Map.of(PauseAutosync.OWNER_ANNOTATION, mark)),
-        "spec",
-        Map.of("syncPolicy", Map.of("automated", Map.of("enabled", false))));
   }
 
   static Map<String, Object> identity(ArgoApplication read) {
@@ -69,7 +68,6 @@ public record PauseAutosyncHandler(KubernetesClients clients)
   }
 
   private static String revision(ArgoApplication read) {
-    String all = ArgoApplication.revisions(Tree.map(read.object(), "status", "sync"), ",");
-    return all.length() <= 128 ? all : all.substring(0, 128);
+    return new AutosyncPause(read).revision();
   }
 }

@@ -6,11 +6,9 @@ import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.RunMark;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
-import dev.tasuki.catalogue.argocd.PauseAutosync;
 import dev.tasuki.catalogue.argocd.ResumeAutosync.Input;
 import dev.tasuki.catalogue.argocd.ResumeAutosync.Output;
 import dev.tasuki.values.message.Text;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,24 +38,13 @@ public record ResumeAutosyncHandler(KubernetesClients clients)
             List.of(effect),
             () -> {
               attempt.sending();
-              var _ = place.merge(read.get().object(), patch(), "");
+              var _ = place.merge(read.get().object(), new AutosyncPause(read.get()).end(), "");
               return new Output(true, "");
             })
         .rehearsedUnlessDiagnosing(
-            attempt.call(), () -> place.rehearseMerge(read.get().object(), patch(), ""));
-  }
-
-  /** Takes the field away: without it an automated sync is on. */
-  private static Map<String, Object> patch() {
-    Map<String, Object> annotations = new HashMap<>();
-    annotations.put(PauseAutosync.OWNER_ANNOTATION, null);
-    Map<String, Object> automated = new HashMap<>();
-    automated.put("enabled", null);
-    return Map.of(
-        "metadata",
-        Map.of("annotations", annotations),
-        "spec",
-        Map.of("syncPolicy", Map.of("automated", automated)));
+            attempt.call(),
+            () ->
+                place.rehearseMerge(read.get().object(), new AutosyncPause(read.get()).end(), ""));
   }
 
   /** An Application that is gone has no UID. */

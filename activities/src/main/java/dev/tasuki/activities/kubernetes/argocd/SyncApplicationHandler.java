@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Has Argo CD sync an Application. */
 public record SyncApplicationHandler(KubernetesClients clients, InstantSource clock)
@@ -86,7 +87,8 @@ public record SyncApplicationHandler(KubernetesClients clients, InstantSource cl
       return List.of();
     }
     return Tree.maps(application.object(), "status", "resources").stream()
-        .filter(resource -> Tree.yes(resource, "requiresPruning"))
+        // Argo CD marks hooks so too, and never prunes them.
+        .filter(resource -> Tree.yes(resource, "requiresPruning") && !Tree.yes(resource, "hook"))
         .map(
             resource ->
                 "%s %s/%s"
@@ -134,14 +136,30 @@ public record SyncApplicationHandler(KubernetesClients clients, InstantSource cl
     if (!input.revisions().isEmpty() && (!several || input.revisions().size() != sources)) {
       throw invalid(Text.of("argocd.revision-count", shown, sources, input.revisions().size()));
     }
-    boolean other =
-        !several
-            && !input.revision().isEmpty()
-            && application.sources().stream()
-                .noneMatch(source -> Tree.text(source, "targetRevision").equals(input.revision()));
-    if ((other || !input.revisions().isEmpty()) && !input.dryRun() && application.syncsByItself()) {
+    if (!input.dryRun() && application.syncsByItself() && !staysOnTarget(input, application)) {
       throw invalid(Text.of("argocd.would-leave", shown));
     }
+  }
+
+  /**
+   * Whether each revision is the one that its source follows, by name or as Argo CD has resolved
+   * it.
+   */
+  private static boolean staysOnTarget(Input input, ArgoApplication application) {
+    Map<String, Object> compared = Tree.map(application.object(), "status", "sync");
+    List<String> wanted =
+        input.revision().isEmpty() ? input.revisions() : List.of(input.revision());
+    List<String> resolved =
+        application.hasSeveralSources()
+            ? Tree.texts(compared, "revisions")
+            : List.of(Tree.text(compared, "revision"));
+    List<SortedMap<String, Object>> sources = application.sources();
+    return IntStream.range(0, wanted.size())
+        .allMatch(
+            i ->
+                (i < resolved.size() && wanted.get(i).equals(resolved.get(i)))
+                    || (i < sources.size()
+                        && wanted.get(i).equals(Tree.text(sources.get(i), "targetRevision"))));
   }
 
   private static Map<String, Object> resource(String written) {

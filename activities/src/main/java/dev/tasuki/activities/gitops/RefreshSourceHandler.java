@@ -1,0 +1,60 @@
+package dev.tasuki.activities.gitops;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.control.Controller;
+import dev.tasuki.activities.kubernetes.control.Controllers;
+import dev.tasuki.activities.kubernetes.control.GitSource;
+import dev.tasuki.activities.kubernetes.object.ObjectHandler;
+import dev.tasuki.activities.kubernetes.object.ObjectPlace;
+import dev.tasuki.activities.kubernetes.object.OneObject;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.git.GitContracts;
+import dev.tasuki.catalogue.gitops.RefreshSource;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import java.util.List;
+import java.util.Map;
+
+/** Sets the annotation by which Argo CD or Flux is asked to fetch. */
+public record RefreshSourceHandler(KubernetesClients clients)
+    implements ObjectHandler<RefreshSource.Input, GitContracts.Changed> {
+  @Override
+  public Prepared<GitContracts.Changed> prepare(RefreshSource.Input input, Attempt attempt) {
+    boolean argo = input.kind().equals(Controller.APPLICATION);
+    ObjectPlace fetcher =
+        argo
+            ? new ObjectPlace("argoproj.io/v1alpha1", input.kind(), input.namespace(), input.name())
+            : gitRepository(input, attempt);
+    OneObject place = new OneObject(clients, attempt, fetcher);
+    GenericKubernetesResource read = place.getToChange(contract().name());
+    Map<String, String> request =
+        argo
+            ? Map.of("argocd.argoproj.io/refresh", "normal")
+            : Map.of("reconcile.fluxcd.io/requestedAt", attempt.call().token());
+    return Prepared.change(
+        Map.of(),
+        List.of(Text.of("gitops.refreshes", fetcher.shown())),
+        () -> {
+          var _ = place.merge(read, Map.of("metadata", Map.of("annotations", request)), "");
+          return new GitContracts.Changed(true);
+        });
+  }
+
+  private ObjectPlace gitRepository(RefreshSource.Input input, Attempt attempt) {
+    GitSource.Fetcher fetcher =
+        new Controllers(clients.reading(attempt.call()))
+            .sourcesOf(input.kind(), input.namespace(), input.name()).stream()
+                .map(GitSource::fetcher)
+                .findFirst()
+                .orElseThrow(
+                    () ->
+                        new RunbookException(
+                            RunbookError.TARGET_NOT_FOUND,
+                            Text.of("gitops.no-source", input.kind(), input.name())));
+    return new ObjectPlace(
+        "source.toolkit.fluxcd.io/v1", fetcher.kind(), fetcher.namespace(), fetcher.name());
+  }
+}

@@ -1,0 +1,42 @@
+package dev.tasuki.activities.gitops;
+
+import dev.tasuki.activities.dispatch.TargetFailure;
+import dev.tasuki.activities.git.GitRepositories;
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.outbound.SystemFailure;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.gitops.TraceFault;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.Text;
+import java.time.InstantSource;
+
+/** Tells a runbook the commit behind a fault, and the way to fix it. */
+public record TraceFaultHandler(
+    KubernetesClients clients, GitRepositories repositories, InstantSource clock)
+    implements ReadingHandler<TraceFault.Input, TraceFault.Output> {
+  /** After so many attempts, a Git server that fails no longer keeps a run from the other ways. */
+  private static final int ATTEMPTS_WITH_GIT = 2;
+
+  @Override
+  public TraceFault.Output read(TraceFault.Input input, Attempt attempt) {
+    Tracer tracer =
+        new Tracer(clients.reading(attempt.call()), repositories, attempt.call().target(), clock);
+    try {
+      return tracer.trace(input, true);
+    } catch (SystemFailure e) {
+      if (!(e.how() instanceof TargetFailure.Refused)
+          && attempt.readAttempt() < ATTEMPTS_WITH_GIT) {
+        throw e;
+      }
+      TraceFault.Output without = tracer.trace(input, false);
+      Text note =
+          Text.join(
+              " ",
+              Text.of("trace.unread", e.how().text()),
+              Text.translated(without.note().en(), without.note().ja()));
+      return new TraceFault.Output(
+          without.way(), without.origin(), Bilingual.of(note), without.deployer(), without.fix());
+    }
+  }
+}

@@ -1,0 +1,44 @@
+texts: ja
+title: Git での障害修正（Argo CD・Flux が修正を維持）
+summary: >-
+  問題のフィールドを変更したコミットを特定し、そのコミットだけをリバートするプルリクエストを作成します。原因のコミットがない場合は、値が 1 か所だけにあるときに限り、新しい値を書き込みます。
+  差分への 1 回の承認の後、必須のレビューとチェックが済みしだいマージします。修正が同期され、障害が解消すると終了します。
+  リポジトリは tasuki.yml での宣言が必要です。競合や判断がつかない場合は、ファイルと行を示して引き継ぎます。
+  Git を待てない場合は、release-rollback または pod-oom-eviction-recover に urgent を指定します。
+symptoms.1: Argo CD や Flux が問題のあるコミットを同期した
+symptoms.2: クラスター上の変更が GitOps で元に戻される
+symptoms.3: デプロイ用リポジトリのコミットをリバートしたい
+parameters.namespace: Namespace
+parameters.workload: 障害の対象（Service/api、Deployment/api、Pod/NAME など）。空なら Namespace 全体
+parameters.only: このオブジェクト（Service/api など）にある原因だけを修正する
+parameters.argoNamespace: Argo CD の Namespace
+parameters.steady: 原因が解消した状態を保つべき時間
+why.title: 原因を診断
+nothing.message: ${steps.why.finding.ja}コミットで修正できる原因は見つかりませんでした。
+trace.title: 原因のコミットと Git での修正方法を特定
+byHand.message: ${steps.why.finding.ja}${steps.trace.note.ja}
+before.title: ワークロード、Pod、リリース履歴を確認
+finding.message: ${steps.why.finding.ja}実行すると、${vars.fix.repository} の ${vars.fix.base} へのプルリクエストで修正します。${steps.trace.note.ja}
+form.title: 値を確認
+form.text: ${vars.fix.file} の ${vars.fix.field} の値は候補であり、記録された以前の値ではありません。確認し、必要なら修正してください。
+form.fields.value: 設定する値
+commit.title: 修正を新しいブランチにコミット
+request.title: プルリクエストを作成
+fix.title: 修正をマージ
+fix.gate: >-
+  ${vars.cause.summary.ja}${steps.trace.origin.ja} ${steps.commit.subject} を ${vars.fix.base} にマージし、${vars.deployer.kind}
+  ${vars.deployer.name} にデプロイさせますか？${steps.trace.note.ja}
+soon.title: プルリクエストをマージできるか確認
+soon.status: ${result.summary.ja}
+reviewed.title: 必須のレビューとチェックを待機
+reviewed.status: ${result.summary.ja}
+stuck.message: ${steps.reviewed.summary.ja}${vars.proposed.object} は未修正です。
+needed.message: ${steps.reviewed.summary.ja}何もマージしていません。
+merge.title: プルリクエストをマージ
+merge.undo: 修正をリバートすると、障害が再びデプロイされます。
+refresh.title: 新しいコミットの取得を要求
+after.title: 修正で Pod が入れ替わるか確認
+restart.gate: 修正は同期されましたが、${vars.changed} の Pod は古い値のままです。再起動しますか？
+again.title: 原因の解消を確認
+again.status: ${result.finding.ja}
+fixed.message: ${vars.proposed.object} の修正をマージし、同期しました（${steps.request.url}）。${steps.harm.summary.ja}

@@ -1,0 +1,101 @@
+test: gitops-fix
+given:
+  target: { name: prod-a, region: ap-northeast-1 }
+  params: { namespace: shop, workload: Deployment/api, steady: 5s }
+  answers:
+    workload-has-cause: { holds: true }
+    memory-fits: { holds: true }
+    why:
+      causes:
+        - { kind: release, related: true, object: Deployment/api, managedBy: { tool: argocd, name: shop },
+            fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }
+    trace:
+      { way: git, origin: { en: Commit 286a068 changed the image. }, deployer: { kind: Application, namespace: argocd, name: shop, syncsByItself: true },
+        fix: { repository: deploy, base: main, revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b } }
+    before: { release: { revision: 41 } }
+    commit: { subject: Revert "Tune the api" }
+    request: { url: "https://git.example.com/acme/deploy/pull/12" }
+    git.pull-request: { state: ready }
+    merge: { commit: 5be3d10c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b }
+    refresh: {}
+    gitops.status: { seen: true, deployed: true }
+    after: { observed: true, release: { revision: 42 } }
+    seen: { observed: true }
+    ready: { done: true, available: 3 }
+    again: {}
+    kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
+    people.notify: {}
+    git.close-pull-request: {}
+    git.delete-branch: {}
+  responders:
+    - { at: fix, by: hanako, approve: true }
+
+cases:
+  - name: diagnose opens no pull request
+    mode: diagnose
+    responders: []
+    expect: { outcome: done, message: "by a pull request to main of deploy", ran: [] }
+
+  - name: one approval reverts the commit, and the run ends when the harm is gone
+    expect:
+      outcome: done
+      message: "merged and synced"
+      asked: [fix]
+      ran: [commit, request, merge, refresh]
+      inputs: { commit: { revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b }, refresh: { kind: Application, name: shop } }
+
+  - name: a required review is waited for, and the owner is told
+    params: { steady: 1m }
+    answers:
+      soon: { state: waiting, summary: { en: The pull request waits for approving reviews. } }
+      reviewed: [{ state: waiting }, { state: waiting }, { state: ready }]
+    expect: { outcome: done, asked: [fix], ran: [commit, request, tell/say, merge, refresh] }
+
+  - name: a denial closes the pull request and deletes the branch
+    responders:
+      - { at: fix, by: hanako, approve: false, reason: we roll forward }
+    expect: { outcome: denied, ran: [commit, request], undone: [request, commit] }
+
+  - name: a conflict is handed over, and nothing is merged
+    answers:
+      git.pull-request: { state: stuck, summary: { en: "A later change conflicts with the fix at api.yaml:12." } }
+    expect: { outcome: handed-over, message: "api.yaml:12", ran: [commit, request] }
+
+  - name: Git was corrected while the approval was open
+    answers:
+      git.pull-request: { state: needless, summary: { en: The branch main has this fix already. } }
+    expect: { outcome: refused, message: Nothing was merged, undone: [request, commit] }
+
+  - name: a doubt is handed over before anything is pushed
+    answers:
+      trace: { way: manual, note: { en: "The value stands in more than one place: a.yaml:3, b.yaml:7." } }
+    responders: []
+    expect: { outcome: handed-over, message: "a.yaml:3, b.yaml:7", ran: [] }
+
+  - name: a cause that no controller deploys is left to workload-diagnose
+    answers:
+      why: { causes: [{ kind: release, related: true, object: Deployment/api, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
+    responders: []
+    expect: { outcome: handed-over, message: No cause was found that a commit would fix, ran: [] }
+
+  - name: a suggested value is confirmed, and pods that still have the old one are restarted
+    answers:
+      why:
+        causes:
+          - { kind: dependency, related: true, object: ConfigMap/api, managedBy: { tool: flux, name: shop },
+              fix: { action: set-field, namespace: shop, object: ConfigMap/api, field: /data/PORT, after: '"7000"', thenRestart: Deployment/api } }
+      trace:
+        { way: git, deployer: { kind: Kustomization, namespace: flux-system, name: shop, syncsByItself: true },
+          fix: { repository: deploy, base: main, file: api.yaml, field: ConfigMap/api data.PORT, from: "7001", to: "7000" } }
+      after: { observed: true, release: { revision: 41 } }
+      kubernetes.restart: {}
+    responders:
+      - { at: form, by: hanako, answer: { value: "7002" } }
+      - { at: fix, by: hanako, approve: true }
+      - { at: restart, by: hanako, approve: true }
+    expect: { outcome: done, ran: [commit, request, merge, refresh, restart/deployment], inputs: { commit: { from: "7001", to: "7002" } } }
+
+  - name: a harm that remains is not called fixed
+    answers:
+      kubernetes.recovery: { remains: true, summary: { en: The error rate is still 40 %. } }
+    expect: { outcome: handed-over, message: did not remove the harm }
