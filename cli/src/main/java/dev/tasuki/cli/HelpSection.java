@@ -35,6 +35,7 @@ import dev.tasuki.cli.pause.ResumeCommand;
 import dev.tasuki.cli.run.AbortCommand;
 import dev.tasuki.cli.run.AnswerCommand;
 import dev.tasuki.cli.run.ApproveCommand;
+import dev.tasuki.cli.run.CloseCommand;
 import dev.tasuki.cli.run.DenyCommand;
 import dev.tasuki.cli.run.DiagnoseCommand;
 import dev.tasuki.cli.run.DoneCommand;
@@ -75,6 +76,7 @@ public enum HelpSection {
       SkipCommand.class,
       DoneCommand.class,
       UndoCommand.class,
+      CloseCommand.class,
       AbortCommand.class,
       PassCommand.class,
       PauseCommand.class,

@@ -29,6 +29,18 @@ class HeldStepCommandsTest {
   }
 
   @Test
+  void closeNeedsOnlyTheRunAndAReasonAndOrdersNoUndo() {
+    starter.answer("GET " + ShownRun.RUN, 200, ShownRun.held());
+    starter.answer("POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, "closed"));
+    assertThat(starter.run("close", "7f3a").code).isEqualTo(2);
+    assertThat(starter.run("close", "7f3a", "--reason", "fixed in Git").code).isZero();
+    CommandRequest sent = starter.sent(CommandRequest.class);
+    assertThat(sent.wayOn()).isEqualTo(WayOn.CLOSE);
+    assertThat(sent.undo()).isFalse();
+    assertThat(sent.step()).isEqualTo("drain");
+  }
+
+  @Test
   void retryHasAnOpenApprovalRequestAskedAgainOnlyIfItIsNamed() {
     RunPage page = ShownRun.asking();
     starter.answer("GET " + ShownRun.RUN, 200, page);

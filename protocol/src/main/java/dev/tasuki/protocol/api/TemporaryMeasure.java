@@ -10,7 +10,7 @@ import java.time.Instant;
  *
  * @param what the runbook's {@code temporary}, in the language of the run
  * @param since when the run was started
- * @param owner the group that owns the runbook
+ * @param owner the group that owns the target, or else the runbook
  * @param requester who asked for the run, or for the run that started it
  * @param now what the run does or waits for
  */

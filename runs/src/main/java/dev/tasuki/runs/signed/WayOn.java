@@ -17,7 +17,9 @@ public enum WayOn {
    */
   ABORT,
   /** The step is done in spite of a freeze; by whom the freeze names. */
-  PASS;
+  PASS,
+  /** Ends a held run that is no longer needed: nothing is undone, and {@code finally} runs. */
+  CLOSE;
 
   @JsonValue
   public String word() {
@@ -28,6 +30,7 @@ public enum WayOn {
       case UNDO -> "undo";
       case ABORT -> "abort";
       case PASS -> "pass";
+      case CLOSE -> "close";
     };
   }
 }

@@ -33,7 +33,10 @@ record BodyFields(ObjectNode node) {
   private static final String OBJECT = "an object of names and values";
   private static final Map<Class<?>, String> EXPECTED =
       Map.of(
-          Verdict.class, "approve or deny", WayOn.class, "retry, skip, done, undo, abort or pass");
+          Verdict.class,
+          "approve or deny",
+          WayOn.class,
+          "retry, skip, done, undo, abort, pass or close");
 
   /** The body may have only fields that the request has. */
   static BodyFields of(byte[] body, Class<? extends Record> request) {

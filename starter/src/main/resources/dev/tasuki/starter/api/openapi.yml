@@ -1342,7 +1342,7 @@ components:
       properties:
         step: { type: string, description: "Empty only to abort the whole run." }
         revision: { type: integer, description: "How often the step was held; 0 for the whole run." }
-        wayOn: { type: string, enum: [retry, skip, done, undo, abort, pass], description: "undo rolls back the changes and ends the run as failed; abort ends it as aborted." }
+        wayOn: { type: string, enum: [retry, skip, done, undo, abort, pass, close], description: "undo rolls back the changes and ends the run as failed; abort ends it as aborted; close ends a held run without undoing anything, unless the outcome of a step is unknown." }
         undo: { type: boolean, default: false, description: "Only for abort; rolls back the changes first, where possible." }
         reason: { type: string, maxLength: 1000 }
         clickId: { $ref: "#/components/schemas/ClickId" }
@@ -1354,7 +1354,7 @@ components:
         what: { type: string, description: "What is temporary, in the language of the run." }
         target: { type: string }
         since: { type: string, format: date-time, description: "When the run was started." }
-        owner: { type: string, description: "The group that owns the runbook." }
+        owner: { type: string, description: "The group that owns the target, or else the runbook." }
         requester: { type: string }
         run: { type: string }
         runbook: { type: string }

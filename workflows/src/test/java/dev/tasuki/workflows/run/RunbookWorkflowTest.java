@@ -29,6 +29,7 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.workflows.interpreter.Copy;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;
+import dev.tasuki.workflows.interpreter.SampleSteps;
 import dev.tasuki.workflows.run.memo.RunMemo;
 import dev.tasuki.workflows.run.memo.Waiting;
 import io.temporal.client.WorkflowFailedException;
@@ -243,6 +244,27 @@ final class RunbookWorkflowTest extends OnTestServer {
     temporal.sleep(Duration.ofMinutes(31));
     RunView view = await(run, v -> v.state() == RunState.HELD);
     assertThat(view.held().getFirst().ways()).containsExactly("retry", "undo", "abort");
+  }
+
+  @Test
+  void aHeldRunSaysThatItsFaultIsGoneAndIsClosed() throws Exception {
+    handlers.answer("look", "ok", true);
+    handlers.failOnce("drain", RunbookError.TARGET_DENIED);
+    WorkflowStub run =
+        start(SampleSteps.onPremise(SampleSteps.withGuard(REPLACE, "ill"), "ill"), false);
+    approve(run);
+    var _ = await(run, v -> v.state() == RunState.HELD);
+    temporal.sleep(Duration.ofMinutes(4));
+
+    handlers.answer("look", "ok", false);
+    temporal.sleep(Duration.ofMinutes(6));
+
+    var _ = await(run, v -> v.wrong().contains("is gone"));
+    assertThat(command(run, WayOn.CLOSE, "drain", 1, false).counted()).isTrue();
+    assertThat(await(run, v -> v.state().ended()).state()).isEqualTo(RunState.ABORTED);
+    assertThat(handlers.acted)
+        .noneMatch(step -> step.contains("undo") || step.contains("uncordon"));
+    replays();
   }
 
   @Test

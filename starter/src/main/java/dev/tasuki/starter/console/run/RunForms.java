@@ -134,7 +134,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
                       held.needed().stream().map(name -> Input.line(FIELD + name, name)).toList())
                   .asking(held.proof() ? List.of(Input.line("proof", text("proof"))) : List.of());
           case ABORT -> abort(form);
-          case SKIP, UNDO, PASS -> form;
+          case SKIP, UNDO, PASS, CLOSE -> form;
         };
     return filled.asking(reason().requiredIf(way != WayOn.RETRY));
   }

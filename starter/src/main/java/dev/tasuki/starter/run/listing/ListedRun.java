@@ -73,7 +73,7 @@ public record ListedRun(WorkflowExecutionMetadata run) {
     return memo(RunMemo.TEMPORARY);
   }
 
-  /** The group that owns the runbook; known only of a run that ends a temporary measure. */
+  /** The group that answers for the temporary measure; empty for other runs. */
   String owner() {
     return memo(RunMemo.OWNER).orElse("");
   }

@@ -53,7 +53,7 @@ record HeldDialog(RunService service) {
     if (way == WayOn.DONE && held.proof()) {
       blocks.add(Block.Input.of(PROOF, visit.text("held.proof"), InputElement.line("")));
     }
-    if (way == WayOn.ABORT || way == WayOn.UNDO) {
+    if (way == WayOn.ABORT || way == WayOn.UNDO || way == WayOn.CLOSE) {
       blocks.add(Block.Section.of(changed(visit, view)));
     }
     if (way == WayOn.ABORT) {
@@ -169,7 +169,7 @@ record HeldDialog(RunService service) {
     return switch (way) {
       case RETRY -> held.changeable();
       case DONE -> held.needed();
-      case SKIP, UNDO, ABORT, PASS -> List.of();
+      case SKIP, UNDO, ABORT, PASS, CLOSE -> List.of();
     };
   }
 

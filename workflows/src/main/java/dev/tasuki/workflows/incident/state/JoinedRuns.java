@@ -121,6 +121,7 @@ final class JoinedRuns {
       case "done" -> Text.beside(what, Text.of("incident.order.done"));
       case "undo" -> Text.beside(what, Text.of("incident.order.undo"));
       case "abort" -> Text.beside(what, Text.of("incident.order.abort"));
+      case "close" -> Text.beside(what, Text.of("incident.order.close"));
       case "pass" -> Text.beside(what, Text.of("incident.order.pass"));
       default -> Text.literal(what);
     };

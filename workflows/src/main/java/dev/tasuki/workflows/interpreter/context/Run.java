@@ -182,6 +182,21 @@ public final class Run extends Outbox {
                             at.truncatedTo(ChronoUnit.SECONDS))));
   }
 
+  /** A change whose outcome is not known: its attempt was lost, or it is still under way. */
+  public Optional<Node> unsettled() {
+    return tree
+        .inOrder(
+            memory.steps,
+            step ->
+                step.unknown
+                    || step.phase() instanceof StepPhase.Acting
+                    || step.phase() instanceof StepPhase.Probing
+                    || step.phase() instanceof StepPhase.Resting)
+        .stream()
+        .filter(node -> step(node).unknown || tree.changes(node) || node.step instanceof Step.Run)
+        .findFirst();
+  }
+
   /** Whether something is under way in there. */
   public boolean busy(Node node) {
     return memory.pending.values().stream()

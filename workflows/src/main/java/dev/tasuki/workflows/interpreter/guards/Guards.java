@@ -26,10 +26,12 @@ import java.util.Optional;
 public final class Guards {
   private final Run run;
   private final Premise premise;
+  private final PremiseWatch watch;
 
   public Guards(Run run) {
     this.run = run;
     this.premise = new Premise(run, this);
+    this.watch = new PremiseWatch(run, this, premise);
   }
 
   /** What the reading of all guards around a step has come to. */
@@ -197,7 +199,13 @@ public final class Guards {
 
   /** Whether a reading of the premise has come to its end. */
   public boolean advancePremise(Walk walk) {
-    return premise.advance(walk);
+    // The watch makes way for a reading that is asked for, and goes on when that is over.
+    watch.advance(walk);
+    boolean read = premise.advance(walk);
+    if (read && run.memory.ending.isEmpty()) {
+      watch.advance(walk);
+    }
+    return read;
   }
 
   /** Why nobody knows whether the premise holds. */
@@ -206,6 +214,7 @@ public final class Guards {
   }
 
   public void dropPremise(Walk walk) {
+    watch.drop(walk);
     premise.drop(walk);
   }
 }

@@ -39,6 +39,11 @@ final class Premise {
         && !changed(Risk.DISRUPTIVE);
   }
 
+  /** Whether a reading is asked for or under way. */
+  boolean awaited() {
+    return counts() && run.memory.premise.asked > run.memory.premise.read;
+  }
+
   /** Whether it is read before this step begins. */
   boolean wanted(Node node) {
     if (node.aside() || !counts()) {
@@ -118,7 +123,7 @@ final class Premise {
   }
 
   /** An assert says so, or what the run is about is gone. */
-  private static boolean untrue(RunbookError code) {
+  static boolean untrue(RunbookError code) {
     return code == RunbookError.ASSERT_FAILED || code == RunbookError.TARGET_NOT_FOUND;
   }
 

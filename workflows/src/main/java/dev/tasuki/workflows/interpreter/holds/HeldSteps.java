@@ -41,6 +41,7 @@ public final class HeldSteps {
   private final HeldInputs heldInputs;
   private final Retries retries;
   private final DoneByHand byHand;
+  private final Closing closing;
 
   public HeldSteps(Run run, Gatekeeper gates, Attempts attempts, Unwinder unwinder) {
     this.run = run;
@@ -49,6 +50,7 @@ public final class HeldSteps {
     this.heldInputs = new HeldInputs(run);
     this.retries = new Retries(run, heldInputs, gates, attempts, unwinder);
     this.byHand = new DoneByHand(run, heldInputs, unwinder);
+    this.closing = new Closing(run);
   }
 
   /** Changes nothing. */
@@ -105,7 +107,9 @@ public final class HeldSteps {
           RunbookError.NOT_HELD,
           Text.of("been-held-anew", command.step(), hold.get().revision(), command.revision()));
     }
-    if (!hold.get().ways().contains(command.wayOn())) {
+    if (command.wayOn() == WayOn.CLOSE) {
+      closing.check();
+    } else if (!hold.get().ways().contains(command.wayOn())) {
       throw new RunbookException(
           RunbookError.NOT_HELD,
           Text.of(
@@ -133,7 +137,7 @@ public final class HeldSteps {
     switch (command.wayOn()) {
       case RETRY -> retries.check(node, hold.get(), command);
       case DONE -> byHand.check(node, hold.get(), command);
-      case SKIP, UNDO, ABORT, PASS -> {
+      case SKIP, UNDO, ABORT, PASS, CLOSE -> {
         if (!command.fields().isEmpty()) {
           throw new RunbookException(
               RunbookError.PARAMETER_INVALID,
@@ -213,6 +217,7 @@ public final class HeldSteps {
           case DONE -> byHand.carryOut(run.tree.node(command.step()), command);
           case UNDO -> undo(command);
           case ABORT -> abort(command);
+          case CLOSE -> closing.carryOut(command);
           case PASS -> pass(run.tree.node(command.step()), order);
         };
     run.clicks.count(command.clickId(), command.person(), answer);
@@ -285,19 +290,25 @@ public final class HeldSteps {
 
   private RunView.Held held(Node node, Hold hold) {
     boolean action = node.step instanceof Step.Action;
+    Optional<Text> why =
+        closing.advice().map(advice -> Text.of("close.held", advice, hold.whyText()));
+    List<WayOn> ways = new ArrayList<>(hold.ways());
+    if (closing.advised()) {
+      ways.addFirst(WayOn.CLOSE);
+    }
     return new RunView.Held(
         node.path,
         hold.revision(),
-        hold.why(),
+        why.map(Text::english).orElse(hold.why()),
         hold.code().id(),
         hold.unknown(),
-        hold.ways().stream().map(WayOn::word).toList(),
+        ways.stream().map(WayOn::word).toList(),
         hold.since(),
         node.step instanceof Step.Action own ? own.action() : "",
         action ? heldInputs.input(node) : new TreeMap<>(),
         hold.ways().contains(WayOn.RETRY) ? heldInputs.changeable(node, hold) : List.of(),
         heldInputs.needed(node, hold),
         HeldInputs.proofNeeded(hold),
-        hold.whyText());
+        why.orElse(hold.whyText()));
   }
 }

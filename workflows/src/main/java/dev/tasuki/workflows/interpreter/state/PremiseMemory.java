@@ -27,6 +27,9 @@ public final class PremiseMemory {
   /** Paths of gates whose approval requests are prepared once it is known. */
   public List<String> gates = new ArrayList<>();
 
+  /** What the run has seen since it was held; absent while it is not. */
+  public Optional<WatchMemory> watch = Optional.empty();
+
   /** Why a reading gave no answer. */
   public record Trouble(RunbookError code, String why, @Beside Text whyText) {
     public Trouble {

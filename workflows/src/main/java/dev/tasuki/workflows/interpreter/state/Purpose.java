@@ -53,7 +53,9 @@ public enum Purpose {
   @JsonProperty("form-expires")
   FORM_EXPIRES(Meanwhile.WAITS),
   @JsonProperty("group-late")
-  GROUP_LATE(Meanwhile.WAITS);
+  GROUP_LATE(Meanwhile.WAITS),
+  @JsonProperty("premise-watch")
+  PREMISE_WATCH(Meanwhile.WAITS);
 
   private enum Meanwhile {
     WORKS,

@@ -45,7 +45,9 @@ public enum RuleChange {
   /** The id of a child run is shortened to what Temporal can store. */
   CHILD_IDS_FIT(7),
   /** Before, an approved change was previewed again, although its handler compares the facts. */
-  APPROVED_CHANGE_IS_PREVIEWED_ONCE(7);
+  APPROVED_CHANGE_IS_PREVIEWED_ONCE(7),
+  /** A held run reads its premise from time to time, and says when it no longer holds. */
+  HELD_RUN_WATCHES_ITS_PREMISE(8);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

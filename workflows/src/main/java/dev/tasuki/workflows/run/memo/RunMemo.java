@@ -65,7 +65,7 @@ public final class RunMemo {
   /** The temporary measure that the run is there to end; only of a run in mode execute. */
   public static final String TEMPORARY = "temporary";
 
-  /** The group that owns the runbook of such a run. */
+  /** The group that owns the target of such a run, or else its runbook. */
   public static final String OWNER = "owner";
 
   private static final int MEASURE_CHARACTERS = 300;
@@ -93,16 +93,20 @@ public final class RunMemo {
               memo.put(ALERT, Json.digestOfText(alert.identity()));
               memo.put(ALERT_SINCE, alert.since().toString());
             });
-    if (runbook.temporary().isPresent() && start.mode() == Mode.EXECUTE) {
-      memo.put(
-          TEMPORARY,
-          Text.literal(measure(runbook, start)).oneLine().cut(MEASURE_CHARACTERS).english());
-      memo.put(OWNER, runbook.owner());
+    String measure =
+        Text.literal(measure(runbook, start)).oneLine().cut(MEASURE_CHARACTERS).english();
+    if (!measure.isBlank()) {
+      memo.put(TEMPORARY, measure);
+      memo.put(OWNER, start.target().owner().isEmpty() ? runbook.owner() : start.target().owner());
     }
     return memo;
   }
 
+  /** Empty for a run that has no temporary measure to end. */
   private static String measure(RunbookDefinition runbook, StartRecord start) {
+    if (runbook.temporary().isEmpty() || start.mode() != Mode.EXECUTE) {
+      return "";
+    }
     try {
       Bindings parameters =
           Bindings.of(Map.of("params", ParameterValues.bind(runbook, start.parameters())));

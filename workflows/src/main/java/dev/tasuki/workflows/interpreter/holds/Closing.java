@@ -1,0 +1,77 @@
+package dev.tasuki.workflows.interpreter.holds;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runs.signed.CommandRecord;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.state.WatchMemory;
+import java.util.Optional;
+
+/**
+ * Closes a held run that is no longer needed. Nothing is undone, because that could bring the fault
+ * back. Unlike after {@code abort --leave}, the {@code finally} steps run and no outcome stays
+ * unknown.
+ */
+final class Closing {
+  private final Run run;
+
+  Closing(Run run) {
+    this.run = run;
+  }
+
+  /** Changes nothing. */
+  void check() {
+    if (run.memory.ending.isPresent()) {
+      throw new RunbookException(RunbookError.NOT_HELD, Text.of("close.ending"));
+    }
+    Optional<Text> obstacle = obstacle();
+    if (obstacle.isPresent()) {
+      throw new RunbookException(RunbookError.NOT_HELD, obstacle.get());
+    }
+  }
+
+  private Optional<Text> obstacle() {
+    return run.unsettled().map(this::waitsFor);
+  }
+
+  private Text waitsFor(Node change) {
+    return Text.of(run.step(change).unknown ? "close.unknown" : "close.under-way", change.path);
+  }
+
+  Text carryOut(CommandRecord command) {
+    run.end(
+        RunState.ABORTED,
+        Text.of("close.closed", command.person().name(), command.reason()),
+        false);
+    return Text.of("answer.left");
+  }
+
+  /** Whether it is the first way on that responders are shown. */
+  boolean advised() {
+    return untrue().filter(WatchMemory.Untrue::faultIsGone).isPresent() && obstacle().isEmpty();
+  }
+
+  /** What the run says before the reason of a hold, once its premise no longer holds. */
+  Optional<Text> advice() {
+    return untrue()
+        .map(
+            it ->
+                Text.join(
+                    " ",
+                    Text.of(
+                        it.faultIsGone() ? "close.gone" : "close.untrue", it.since(), it.whyText()),
+                    obstacle().orElseGet(() -> command(it))));
+  }
+
+  private Text command(WatchMemory.Untrue untrue) {
+    String command = "tasuki close " + run.start.body().workflowId() + " --reason TEXT";
+    return Text.of(untrue.faultIsGone() ? "close.command" : "close.command-if", command);
+  }
+
+  private Optional<WatchMemory.Untrue> untrue() {
+    return run.memory.premise.watch.flatMap(watch -> watch.untrue);
+  }
+}
