@@ -5,6 +5,7 @@ symptoms.1: 夜間バッチが失敗した
 symptoms.2: Job が終わらない
 symptoms.3: Job がリトライ上限に達した
 symptoms.4: CronJob が完了していない
+temporary: ${params.namespace}/${params.job} の CronJob の一時停止
 parameters.namespace: Namespace
 parameters.job: 失敗または停止している Job
 parameters.deleteRunning: 実行中ならハングとみなし、Job と Pod を削除する

@@ -10,6 +10,7 @@ summary: >-
   supported. For AWS Batch, use aws-batch-rerun.
 symptoms: [nightly batch failed, Job hangs, BackoffLimitExceeded, CronJob did not finish]
 target: cluster
+temporary: Suspension of the CronJob of ${params.namespace}/${params.job}
 max-duration: 12h
 lock: job/${params.namespace}/${params.job}
 premise:                                  # checked again after approval; if false, the run ends

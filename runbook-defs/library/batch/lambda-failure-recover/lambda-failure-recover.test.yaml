@@ -61,11 +61,11 @@ cases:
   - name: a stream passes its bad records
     params: { skipRecords: true }
     responders: [ { at: stream/skip, by: hanako, approve: true } ]
-    expect: { outcome: done, ran: [stream/skip],
+    expect: { outcome: done, ran: [stream/skip], states: { stream/track: done },
               inputs: { stream/skip: { params: { uuid: 22222222-2222-2222-2222-222222222222, maximumRetryAttempts: 3 } } } }
   - name: a stream that falls further behind gets its retries back
     params: { skipRecords: true }
-    answers: { catchesUp: { value: 950000, points: [ { at: now+5m } ] } }
+    answers: { catchesUp: { value: 950000, points: [ { at: now+5m } ] }, inForce: {} }
     responders:
       - { at: stream/skip, by: hanako, approve: true }
       - { at: stream/catchesUp, by: taro, choose: undo, reason: all records fail }

@@ -54,6 +54,13 @@ steps:
         with: { service: lambda, operation: UpdateEventSourceMapping, region: "${params.region}",
                 params: { uuid: "${vars.mapping.uuid}", maximumRetryAttempts: -1,
                           bisectBatchOnFunctionError: "${vars.mapping.bisectBatchOnFunctionError}" } }
+  - id: track                             # stays open until the measure has ended
+    when: run.mode == "execute"
+    run: stream-skip-track
+    wait: false
+    with: { name: '${params.alias == "" ? params.name : params.name + ":" + params.alias}', mapping: "${vars.mapping.uuid}",
+            bisected: "${vars.mapping.bisectBatchOnFunctionError}", region: "${params.region}" }
+    on-failure: continue
   - set: { changed: now }
   - id: catchesUp
     title: The function catches up with the stream

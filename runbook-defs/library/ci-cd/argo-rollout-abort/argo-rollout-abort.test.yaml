@@ -19,7 +19,7 @@ cases:
     responders: []
     expect: { outcome: done, ran: [], message: "1 pod of the new version (api:1.8), and 3 Ready pods" }
   - name: the update is aborted
-    expect: { outcome: done, verified: true, ran: [abort], inputs: { abort: { uid: u1, subresource: status, patch: { status: { abort: true } } } } }
+    expect: { outcome: done, verified: true, ran: [abort], states: { track: done }, inputs: { abort: { uid: u1, subresource: status, patch: { status: { abort: true } } } } }
 
   - name: an abort whose effect cannot be measured is not verified
     answers:
@@ -31,7 +31,7 @@ cases:
       kubernetes.recovery: { remains: true }
     expect: { outcome: handed-over, message: did not remove the harm }
   - name: a stable version that lacks pods holds the run, and an undo resumes the update
-    answers: { serves: { items: [{ owner: Rollout/api, replicas: 4, readyReplicas: 3 }] } }
+    answers: { serves: { items: [{ owner: Rollout/api, replicas: 4, readyReplicas: 3 }] }, inForce: { status: { abort: true } } }
     params: { steady: 1m }
     more-responders: [{ at: serves, by: taro, choose: undo, reason: the stable one is worse }]
     expect: { outcome: failed, inputs: { abort/undo/resume: { patch: { status: { abort: false } } } } }

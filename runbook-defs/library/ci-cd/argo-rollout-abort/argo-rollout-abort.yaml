@@ -86,6 +86,12 @@ act:
         with:
           { apiVersion: argoproj.io/v1alpha1, kind: Rollout, namespace: "${params.namespace}", name: "${params.rollout}",
             uid: "${steps.rollout.uid}", subresource: status, patch: { status: { abort: false } } }
+  - id: track                             # stays open until the measure has ended
+    when: run.mode == "execute"
+    run: rollout-abort-track
+    wait: false
+    with: { namespace: "${params.namespace}", rollout: "${params.rollout}" }
+    on-failure: continue
 
 verify:
   - id: serves

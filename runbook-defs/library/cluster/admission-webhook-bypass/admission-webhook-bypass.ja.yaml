@@ -5,6 +5,7 @@ symptoms.1: failed calling webhook エラー
 symptoms.2: Pod を作成できない
 symptoms.3: kubectl apply が内部エラーになる
 symptoms.4: ポリシーエンジンの停止中にデプロイがすべて拒否される
+temporary: '${params.bypass ? "応答しないアドミッション Webhook の迂回" : ""}'
 parameters.webhook: エラーに出ている Webhook 名。空ならイベントから特定
 parameters.bypass: Webhook の障害中はリクエストを検査なしで通す
 parameters.period: バイパスの最長時間

@@ -13,6 +13,7 @@ symptoms:
   - kubectl apply fails with an internal error
   - every deployment is rejected while the policy engine is down
 target: cluster
+temporary: '${params.bypass ? "Bypass of a failing admission webhook" : ""}'
 lock: webhooks
 premise:                                  # checked again after approval; if false, the run ends
   - webhook-blocks: { webhook: "${params.webhook}" }

@@ -8,6 +8,7 @@ summary: >-
 symptoms.1: kubectl がタイムアウトする
 symptoms.2: API サーバーが応答しない
 symptoms.3: クラスターから締め出された
+temporary: '${params.rescueRole.hasValue() ? "復旧用ロールへの管理者権限の付与" : ""}'
 parameters.networks: パブリックエンドポイントに到達すべきネットワーク
 parameters.rescueRole: 誰も認証できない場合に管理者にするロール
 parameters.rescueFor: そのロールに権限を付与する時間

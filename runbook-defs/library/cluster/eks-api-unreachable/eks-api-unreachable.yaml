@@ -9,6 +9,7 @@ summary: >-
   work. See also admission-webhook-bypass, network-path-restore and multi-cluster-traffic-failover.
 symptoms: [kubectl times out, API server is down, locked out of the cluster]
 target: cluster
+temporary: '${params.rescueRole.hasValue() ? "Administrator access for a rescue role" : ""}'
 max-duration: 4h                          # waits, holds and waiting for responders do not count
 lock: control-plane
 premise:                                  # checked again after approval; if false, the run ends

@@ -20,7 +20,7 @@ cases:
     expect: { outcome: refused, ran: [], message: ml +96 }
   - name: the cap leaves room for a rollout, and does not count pods that have ended
     responders: [{ at: cap, by: hanako, approve: true }, { at: cap, by: taro, approve: true }]
-    expect: { outcome: done, ran: [cap], inputs: { cap: { manifest: { spec: { hard: { pods: "4" } } } } } }
+    expect: { outcome: done, ran: [cap], states: { track: done }, inputs: { cap: { manifest: { spec: { hard: { pods: "4" } } } } } }
   - name: an undo deletes the quota
     answers: { enforced: { error: denied } }
     responders: [{ at: cap, by: hanako, approve: true }, { at: cap, by: taro, approve: true }, { at: enforced, by: taro, choose: undo, reason: a sale }]

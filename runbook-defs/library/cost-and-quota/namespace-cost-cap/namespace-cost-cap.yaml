@@ -80,6 +80,12 @@ act:
         when: steps.cap.hasValue()
         action: kubernetes.delete
         with: { kind: ResourceQuota, namespace: "${params.namespace}", name: tasuki-cost-cap, uid: "${steps.cap.uid.value()}" }
+  - id: track                             # stays open until the measure has ended
+    when: run.mode == "execute"
+    run: namespace-cap-track
+    wait: false
+    with: { namespace: "${params.namespace}" }
+    on-failure: continue
 
 verify:
   - id: enforced

@@ -8,6 +8,7 @@ summary: >-
 symptoms.1: スポットのキャパシティがない
 symptoms.2: スポットインスタンスが中断され補充されない
 symptoms.3: Karpenter がキャパシティ不足を報告する
+temporary: '${params.nodePool.hasValue() ? "" : "Auto Scaling グループでスポットの代わりにオンデマンドを使用"}'
 parameters.group: Auto Scaling グループ名
 parameters.keepFor: オンデマンドで起動する期間
 parameters.maxMissing: 不足がこの数を超えたら中止

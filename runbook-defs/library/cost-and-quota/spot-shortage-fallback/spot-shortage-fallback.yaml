@@ -12,6 +12,7 @@ symptoms:
   - Spot instances are interrupted and not replaced
   - Karpenter reports insufficient capacity
 target: account
+temporary: '${params.nodePool.hasValue() ? "" : "On-Demand instead of Spot in an Auto Scaling group"}'
 premise:                                  # checked again after approval; if false, the run ends
   - spot-still-short: { group: "${params.group}", region: "${params.region}" }
 parameters:

@@ -4,6 +4,7 @@ summary: AWS WAF の Web ACL を通過するリクエストのうち、大きな
 symptoms.1: DDoS 攻撃を受けている
 symptoms.2: 少数の IP アドレスから大量のリクエストが来る
 symptoms.3: ボットやスクレイパーでサイトが過負荷になる
+temporary: IP セット ${params.ipSet} によるアドレスの遮断
 parameters.webAcl: Web ACL 名。空なら唯一の Web ACL
 parameters.scope: スコープ。CLOUDFRONT はリージョン us-east-1 が必要
 parameters.ipSet: ルールでブロックしている IP セット

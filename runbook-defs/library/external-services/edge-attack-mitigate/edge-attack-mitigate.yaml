@@ -13,6 +13,7 @@ symptoms:
   - flood of requests from a few IP addresses
   - bots or scrapers overload the site
 target: account
+temporary: Block of addresses in the IP set ${params.ipSet}
 premise:                                  # checked again after approval; if false, the run ends
   - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
 parameters:

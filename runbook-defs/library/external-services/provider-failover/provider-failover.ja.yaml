@@ -17,6 +17,7 @@ parameters.fromUrl: 使用中のプロバイダーのヘルスチェック URL�
 parameters.paused: ワークロードを管理する GitOps ツールやオペレーターを停止済み
 parameters.steady: Pod が正常であり続けるべき時間
 parameters.trial: 稼働中の Pod を入れ替える前に、新しい Pod が Ready を保つべき時間
+parameters.permanent: 元に戻す場合など、このまま残す切り替え。リマインドしません
 before.evidence: 切り替え前の ConfigMap
 isSwitch.message: ${params.configMap} に ${params.key} の値がないか、${params.deployment} がそれを参照していません。
 well.message: ${params.key} は ${steps.before.value} です。すでに切り替え済みか、このプロバイダーは応答しています。
@@ -37,4 +38,4 @@ restart.title: Pod を再起動
 restart.undo: キーを戻した後にもう一度再起動します。
 switched.message: >-
   ${params.deployment} を ${params.to} に切り替えました。実際のリクエストは未確認です。1 件送って確認し、両プロバイダーの記録を照合してください。
-  戻すには to=${steps.before.value} を指定して再実行します。
+  戻すには to=${steps.before.value} と permanent=true を指定して再実行します。

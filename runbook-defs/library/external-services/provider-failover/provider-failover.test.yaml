@@ -20,7 +20,7 @@ cases:
     expect: { outcome: done, ran: [], message: "pay uses alpha, and beta answers" }
   - name: the key is set before the pods restart
     responders: [{ at: switch, by: hanako, approve: true }]
-    expect: { outcome: done, ran: [point, restart], inputs: { point: { patch: { data: { PROVIDER: beta } } } }, message: to=alpha }
+    expect: { outcome: done, ran: [point, restart], states: { track: done }, inputs: { point: { patch: { data: { PROVIDER: beta } } } }, message: to=alpha }
   - name: an undo sets the key back and restarts the pods again
     answers: { ready: { error: denied } }
     responders: [{ at: switch, by: hanako, approve: true }, { at: healthy/ready, by: taro, choose: undo, reason: beta refuses us }]
@@ -43,3 +43,7 @@ cases:
     answers: { provider-answers/health: {} }
     responders: [{ at: switch, by: hanako, approve: true }, { at: switch, by: taro, choose: abort, reason: both are down }]
     expect: { outcome: aborted, ran: [] }
+  - name: a switch that is meant to stay is not tracked
+    params: { permanent: true }
+    responders: [{ at: switch, by: hanako, approve: true }]
+    expect: { outcome: done, states: { track: skipped } }

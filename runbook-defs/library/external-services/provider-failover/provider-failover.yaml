@@ -26,6 +26,7 @@ parameters:
   paused: { type: bool, default: false, description: You have paused the GitOps tool or operator that manages the workload }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: How long the pods must stay healthy }
   trial: { type: duration, default: 1m, min: 1s, max: 10m, description: How long a fresh pod must stay Ready before serving pods are replaced }
+  permanent: { type: bool, default: false, description: "It is meant to stay, as when going back, so nobody is reminded" }
 
 preflight:
   - { id: app, action: kubernetes.workload, with: { namespace: "${params.namespace}", of: "Deployment/${params.deployment}" } }
@@ -105,6 +106,13 @@ act:
         action: kubernetes.restart
         with: { kind: Deployment, namespace: "${params.namespace}", name: "${params.deployment}", trial: "${params.trial}" }
         undo: { none: They are restarted again once the key is set back. }
+  - id: track                             # stays open until the measure has ended
+    when: run.mode == "execute" && !params.permanent
+    run: provider-switch-track
+    wait: false
+    with: { namespace: "${params.namespace}", deployment: "${params.deployment}", configMap: "${params.configMap}",
+            key: "${params.key}", from: "${steps.before.value}", to: "${params.to}" }
+    on-failure: continue
 
 verify:
   - id: healthy
@@ -115,4 +123,4 @@ verify:
       outcome: done
       message: >-
         ${params.deployment} uses ${params.to}. No real request was tested: send one, and compare the records of both
-        providers. To go back, start this again with to=${steps.before.value}.
+        providers. To go back, start this again with to=${steps.before.value} and permanent=true.

@@ -9,6 +9,7 @@ symptoms.1: 外部 API の障害
 symptoms.2: デッドレターキューが増え続ける
 symptoms.3: 決済代行がタイムアウトする
 symptoms.4: 連携先が 503 を返す
+temporary: デッドレターキューが ${params.deadLetters} のコンシューマーの停止
 parameters.deadLetters: デッドレターキューの名前
 parameters.partnerUrl: 連携先のヘルスチェック URL。空ならキューのタグ tasuki:partner-url
 parameters.controlUrl: 切り分け用の別の外部 URL。これも失敗するなら自社側の問題

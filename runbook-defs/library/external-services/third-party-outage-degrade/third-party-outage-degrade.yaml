@@ -11,6 +11,7 @@ summary: >-
   must stop other consumers and contact the partner yourself.
 symptoms: [external API is down, dead-letter queue grows, payment provider times out, partner returns 503]
 target: account
+temporary: Stop of the consumers whose dead letters go to ${params.deadLetters}
 max-duration: 3d                          # asking the partner again and again counts as work
 lock: queue/${params.deadLetters}
 premise:                                  # checked again after approval; if false, the run ends

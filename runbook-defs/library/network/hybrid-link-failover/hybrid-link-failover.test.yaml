@@ -16,7 +16,7 @@ cases:
     expect: { outcome: done, ran: [], message: route them over tgw-attach-vpn }
   - name: static and learnt routes move
     responders: [ { at: move, by: hanako, approve: true }, { at: move, by: taro, approve: true } ]
-    expect: { outcome: done, ran: [statics.0/replace, learnts.0/cover], message: delete the static routes (10.9.0.0/16) }
+    expect: { outcome: done, ran: [statics.0/replace, learnts.0/cover], states: { track: done }, message: delete the static routes (10.9.0.0/16) }
   - name: an undo puts both back
     params: { host: files.example.com }
     answers: { answers: { error: denied } }

@@ -111,6 +111,13 @@ steps:
                 with: { service: ec2, operation: DeleteTransitGatewayRoute, region: "${params.region}",
                         params: { transitGatewayRouteTableId: "${steps.links.table}",
                                   destinationCidrBlock: "${network}" } }
+  - id: track                             # stays open until the measure has ended
+    when: run.mode == "execute"
+    run: link-switch-track
+    wait: false
+    with: { routeTable: "${steps.links.table}", primary: "${steps.links.primary}", backup: "${steps.links.backup}",
+            statics: "${steps.routes.static}", learnts: "${steps.routes.learnt}", region: "${params.region}" }
+    on-failure: continue
 
   # Verify.
   - id: moved

@@ -58,6 +58,12 @@ act:
       - instance-is-off: { instance: "${steps.node.instanceId}" }
     action: kubernetes.taint-node
     with: { node: "${params.node}", key: node.kubernetes.io/out-of-service, value: nodeshutdown, effect: NoExecute }
+  - id: track                             # stays open until the measure has ended
+    when: run.mode == "execute"
+    run: node-taint-track
+    wait: false
+    with: { node: "${params.node}" }
+    on-failure: continue
 
 verify:
   - id: detached

@@ -5,6 +5,7 @@ symptoms.1: mTLS のハンドシェイクに失敗する
 symptoms.2: PeerAuthentication を STRICT にしたら接続がリセットされる
 symptoms.3: Envoy で証明書の検証に失敗する
 symptoms.4: トラストアンカーの期限切れ
+temporary: '${params.relaxFor.hasValue() ? "Namespace で相互 TLS の代わりに平文を許可" : ""}'
 parameters.namespace: 到達できないサーバー側の Namespace
 parameters.root: Istio のルート Namespace
 parameters.relaxFor: 平文を許可する時間

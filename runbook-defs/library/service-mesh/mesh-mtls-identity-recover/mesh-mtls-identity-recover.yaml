@@ -11,6 +11,7 @@ summary: >-
 symptoms: [mTLS handshake fails, connection reset after PeerAuthentication STRICT, CERTIFICATE_VERIFY_FAILED in Envoy,
            trust anchor expires]
 target: cluster
+temporary: '${params.relaxFor.hasValue() ? "Plain text instead of mutual TLS in a namespace" : ""}'
 lock: mtls/${params.namespace}
 premise:                                  # checked again after approval; if false, the run ends
   - mtls-strict: { namespace: "${params.namespace}", root: "${params.root}", relax: "${params.relaxFor.hasValue()}" }

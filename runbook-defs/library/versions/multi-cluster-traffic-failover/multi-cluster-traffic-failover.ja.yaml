@@ -15,6 +15,7 @@ parameters.deployment: その Deployment
 parameters.pods: 全トラフィックに必要な Pod 数（2 割の余裕を含む）
 parameters.alarms: 発報したら停止する、このクラスターの CloudWatch アラーム
 parameters.hold: 各段階の監視時間
+parameters.permanent: 元に戻す場合など、このまま残す切り替え。リマインドしません
 here.evidence: トラフィックを受ける Deployment
 both.message: 'from と to には ${params.name} のセット識別子から異なる 2 つを指定してください: ${listed(steps.dns.known, "なし")}。'
 moved.message: ${params.from} の重みは 0 で、${params.to} は ${steps.dns.to} です。
@@ -26,6 +27,6 @@ grown.title: Pod が利用可能であることを確認
 shift.title: 重みを段階的に移す
 shift.gate: '${params.name} のトラフィックを ${params.from} から ${params.to}（${steps.dns.address}）に移しますか？このアドレスが ${target.name} のもので、そこからデータベースに書き込める場合だけ承認してください。停止条件のアラーム: ${listed(params.alarms, "なし（自分で監視してください）")}。'
 bears.title: Pod がトラフィックに耐えていることを確認
-mended.message: ${params.from} の重みは 0 になりました。リクエストはテストしていません。既存の接続は残るため、移行元の書き込みは手動で止めてください。戻すには、もう一方のクラスターで from と to を入れ替えて実行します。
+mended.message: ${params.from} の重みは 0 になりました。リクエストはテストしていません。既存の接続は残るため、移行元の書き込みは手動で止めてください。戻すには、もう一方のクラスターで from と to を入れ替え、permanent=true を付けて実行します。
 grown.status: Pod ${params.pods} 個中 ${result.availableReplicas} 個が利用可能
 bears.status: Pod ${result.replicas} 個中 ${result.availableReplicas} 個が利用可能

@@ -20,7 +20,7 @@ cases:
     responders: []
     expect: { outcome: done, ran: [], message: "weight 200, and osaka 100. prod-b has 2 of the 6" }
   - name: pods come before traffic
-    expect: { outcome: done, ran: [grow, shift], inputs: { shift: { to: { tokyo: 0, osaka: 255 } } } }
+    expect: { outcome: done, ran: [grow, shift], states: { track: done }, inputs: { shift: { to: { tokyo: 0, osaka: 255 } } } }
   - name: traffic goes back only when a responder orders it
     answers: { bears: { error: denied } }
     more-responders: [{ at: bears, by: taro, choose: undo, reason: errors }, { at: shift/undo, by: taro, choose: retry }]
@@ -40,3 +40,6 @@ cases:
       traffic-still-there/latest/records: [{ resourceRecordSets: [{ name: api.example.com., type: A, setIdentifier: tokyo, weight: 1 }] }, {}]
     responders: [{ at: grow, by: hanako, approve: true }]
     expect: { outcome: no-action, ran: [], message: no traffic any more }
+  - name: a switch that is meant to stay is not tracked
+    params: { permanent: true }
+    expect: { outcome: done, states: { track: skipped } }

@@ -25,6 +25,7 @@ parameters:
   pods: { type: int, min: 1, max: 1000, description: "The number of pods needed for all the traffic, plus 20 %" }
   alarms: { type: list, of: string, default: [], max: 20, description: CloudWatch alarms about this cluster that stop it }
   hold: { type: duration, default: 5m, min: 0s, max: 1h, description: How long each step is watched }
+  permanent: { type: bool, default: false, description: "It is meant to stay, as when going back, so nobody is reminded" }
 
 preflight:
   - id: dns
@@ -87,6 +88,13 @@ act:
       to: { "${params.from}": 0, "${params.to}": "${min([255, steps.dns.from + steps.dns.to])}" }
       hold: ${params.hold}
       alarms: ${params.alarms}
+  - id: track                             # stays open until the measure has ended
+    when: run.mode == "execute" && !params.permanent
+    run: traffic-shift-track
+    wait: false
+    with: { zone: "${params.zone}", name: "${params.name}", type: "${params.type}", from: "${params.from}", to: "${params.to}",
+            before: "${params.from}=${steps.dns.from}, ${params.to}=${steps.dns.to}" }
+    on-failure: continue
 
 verify:
   - id: bears
@@ -101,4 +109,4 @@ verify:
       outcome: done
       message: >-
         ${params.from} has no weight, and the pods here are available. No request was tested. Open connections stay there: stop its writers
-        manually. To go back, start this on the other cluster, with "from" and "to" exchanged.
+        manually. To go back, start this on the other cluster, with "from" and "to" exchanged and permanent=true.

@@ -38,12 +38,15 @@ final class WholeLibraryTest {
 
     assertThat(scenarios)
         .allSatisfy(scenario -> assertThat(scenario.story()).containsOnlyKeys("en", "ja"));
-    // These fix nothing; WholeNightIT, DrillIT and CriticalAlertsIT run them.
+    // These fix nothing; WholeNightIT, DrillIT and CriticalAlertsIT run them. Those that track a
+    // temporary measure are started in the scenario of the runbook that takes it.
     assertThat(scenarios)
         .extracting(FailureScenario::runbook)
         .hasSameElementsAs(
             SHIPPED.keySet().stream()
-                .filter(id -> !id.matches("(incident|drill)-.*|(cluster|aws-resource)-diagnose"))
+                .filter(
+                    id ->
+                        !id.matches("(incident|drill)-.*|.*-track|(cluster|aws-resource)-diagnose"))
                 .toList());
     assertThat(ScenarioFiles.names())
         .contains("crashloop", "node", "db", "leaked-key", "bad-deploy", "volume", "cost");

@@ -2,7 +2,6 @@ package dev.tasuki.runbook.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.incidents.drill.Inject;
@@ -13,7 +12,6 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.expression.Expressions;
-import dev.tasuki.runbook.plan.HighestRisk;
 import dev.tasuki.runbook.testing.PersonAct;
 import dev.tasuki.runbook.testing.RunbookTest;
 import dev.tasuki.runbook.testing.RunbookTestAlert;
@@ -48,10 +46,10 @@ final class ShippedCasesTest {
         .map(test -> Named.of(test.runbook(), test));
   }
 
-  /** Without those that only look, or only page. */
+  /** Without those that only look, remind or page. */
   static Stream<Named<RunbookTest>> testsOfFixes() {
     return tests()
-        .filter(test -> HighestRisk.of(runbook(test.getPayload()).pin()) != Risk.READ)
+        .filter(test -> Fixes.is(runbook(test.getPayload())))
         .filter(test -> runbook(test.getPayload()).definition().target() != TargetKind.NONE);
   }
 

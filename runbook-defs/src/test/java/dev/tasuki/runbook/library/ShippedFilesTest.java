@@ -2,11 +2,9 @@ package dev.tasuki.runbook.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.runbook.parse.FileKind;
-import dev.tasuki.runbook.plan.HighestRisk;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
 import dev.tasuki.values.problem.Problems;
@@ -39,7 +37,7 @@ final class ShippedFilesTest {
     assertThat(ProblemRenderer.text(library.problems(), library.sources())).isEmpty();
     assertThat(library.runbooks().keySet()).isEqualTo(ShippedFiles.folders().keySet());
     assertThat(library.runbooks().values())
-        .filteredOn(runbook -> HighestRisk.of(runbook.pin()) != Risk.READ)
+        .filteredOn(Fixes::is)
         .allSatisfy(
             runbook ->
                 assertThat(runbook.definition().premise())
