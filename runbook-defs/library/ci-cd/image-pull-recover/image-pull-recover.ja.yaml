@@ -21,6 +21,8 @@ unpin.title: 実行前のリビジョンに戻す
 why.title: 原因を診断
 well.message: ${steps.why.finding.ja}
 other.message: ${steps.why.finding.ja}
+trace.title: Git で修正できるか確認
+inGit.message: ${steps.why.finding.ja}
 newRelease.message: ${steps.why.finding.ja}
 byHand.message: '${steps.why.finding.ja}ワークロードの定義元に設定できるイメージ: ${listed(vars.image, "不明")}。'
 finding.message: ${steps.why.finding.ja}実行すると ${vars.image} を設定します。誰がタグを削除したかと、リポジトリのライフサイクルポリシーがダイジェストも削除していないかを確認してください。

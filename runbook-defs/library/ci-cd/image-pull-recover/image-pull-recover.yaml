@@ -66,6 +66,16 @@ decide:
       gone: vars.cause.kind == "image-missing" && !steps.pods.wanted.contains("@")
   - set:
       image: 'params.image.orValue(vars.gone && size(vars.digests) == 1 ? steps.pods.wanted + "@" + vars.digests[0] : "")'
+  - id: trace
+    title: Find out whether Git can be fixed
+    when: vars.cause.fix.action == "roll-back" && steps.app.managedBy.tool in ["argocd", "flux"]
+    action: git.trace
+    with: { namespace: "${params.namespace}", object: "${vars.name}", action: "${vars.cause.fix.action}", container: "${vars.cause.fix.container}",
+            toRevision: "${vars.cause.fix.toRevision}", value: "${vars.cause.fix.after}" }
+    on-failure: continue
+  - id: inGit
+    when: steps.trace.way.orValue("") == "git"
+    finish: { outcome: handed-over, message: "${steps.why.finding.en}", next: gitops-fix, with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
   - id: newRelease
     when: vars.image == "" && vars.cause.fix.action == "roll-back"
     finish:

@@ -15,6 +15,7 @@ given:
         { id: 2, revision: b, deployedAt: "2026-01-05T08:42:00Z" }] } }
     trace: { way: pause, deployer: { kind: Application, namespace: argocd, name: shop, pauseHolds: true, goodSync: 0 } }
     pause: { revision: b }
+    argocd.pause-status: { state: "on" }
     release-still-out/latest: { release: { previous: 40 } }
     crashLog: { containers: [{ text: "starting\npanic: no DATABASE_URL\n" }] }
     log: {}

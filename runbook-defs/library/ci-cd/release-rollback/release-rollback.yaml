@@ -74,7 +74,7 @@ preflight:
       argoIn: listed(steps.trace.deployer.namespace.orValue(""), listed(steps.app.managedBy.namespace, params.argoNamespace))
       note: translated(steps.trace.note.optMap(n, n.en).orValue(""))
   - id: history
-    when: vars.byArgo
+    when: vars.byArgo && steps.trace.deployer.pauseHolds.orValue(false)
     run: argocd-history
     with: { namespace: "${vars.argoIn}", application: "${steps.app.managedBy.name}" }
   - id: proof

@@ -35,6 +35,8 @@ why.title: 原因を診断
 well.message: ${steps.why.finding.ja}
 memory.message: ${steps.why.finding.ja}
 node.message: ${steps.why.finding.ja}
+trace.title: Git で修正できるか確認
+inGit.message: ${steps.why.finding.ja}
 gitOps.message: ${steps.why.finding.ja}
 byHand.message: ${steps.why.finding.ja}
 finding.message: >-

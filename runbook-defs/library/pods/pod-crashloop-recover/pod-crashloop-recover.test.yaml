@@ -3,6 +3,7 @@ given:
   target: { name: prod-a, region: ap-northeast-1 }
   params: { namespace: shop, workload: Pod/api-1, steady: 5s }
   answers:
+    control: {}
     kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
     why: { workload: Deployment/api, finding: { en: "A fix would roll back to revision 40." }, causes: [{ kind: release, fix: { action: roll-back, namespace: shop, object: Deployment/api, toRevision: 40 } }] }
     app:
@@ -173,7 +174,15 @@ cases:
         { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: argocd, name: shop },
           release: { revision: 41, previous: 40, at: now-20m },
           fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
-    expect: { outcome: handed-over, message: "roll back to revision 40", ran: [] }
+      trace: { way: pause }
+    expect: { outcome: handed-over, message: "roll back to revision 40", states: { gitOps: done }, ran: [] }
+
+  - name: a release from a declared repository goes to gitops-fix
+    answers:
+      app: { workload: Deployment/api, desired: 3, failing: 1, managedBy: { tool: flux, name: shop }, release: { revision: 41, previous: 40 },
+             fault: { pod: api-1, status: CrashLoopBackOff, exitCode: 1 } }
+      trace: { way: git }
+    expect: { outcome: handed-over, states: { inGit: done }, ran: [] }
 
   - name: a missing Secret is handed over
     answers:
@@ -256,10 +265,15 @@ cases:
     params: { setting: api/DB_PASSWORD, value: x }
     expect: { outcome: refused, message: holds a credential, ran: [] }
 
+  - name: an immutable ConfigMap is handed over
+    params: { setting: api/POOL, value: "20" }
+    answers: { was: { immutable: true } }
+    expect: { outcome: handed-over, message: is immutable, ran: [] }
+
   - name: a ConfigMap of Flux is reverted in Git
     params: { setting: api/POOL, value: "20" }
-    answers: { was: { metadata: { labels: { kustomize.toolkit.fluxcd.io/name: shop } } } }
-    expect: { outcome: handed-over, message: Revert it in Git, ran: [] }
+    answers: { control: { reverts: true, where: { en: "The manifest is in shop.git." } } }
+    expect: { outcome: handed-over, message: shop.git, ran: [] }
 
   - name: an alerted pod that is gone with its workload ends the run
     answers:

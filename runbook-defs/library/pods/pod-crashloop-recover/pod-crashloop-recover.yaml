@@ -66,6 +66,16 @@ decide:
   - set:                                  # the proposed fix, if it is one of this workload
       fix: 'vars.cause.fix.object == vars.name && vars.cause.fix.namespace == params.namespace ? vars.cause.fix.action : ""'
   - set: { badRelease: 'params.setting == "" && vars.fix == "roll-back" && vars.cause.fix.toRevision == vars.release.previous' }
+  - id: trace
+    title: Find out whether Git can be fixed
+    when: params.setting == "" && vars.fix in ["roll-back", "raise-memory"] && steps.app.managedBy.tool in ["argocd", "flux"]
+    action: git.trace
+    with: { namespace: "${params.namespace}", object: "${vars.name}", action: "${vars.cause.fix.action}", container: "${vars.cause.fix.container}",
+            toRevision: "${vars.cause.fix.toRevision}", value: "${vars.cause.fix.after}" }
+    on-failure: continue
+  - id: inGit
+    when: steps.trace.way.orValue("") == "git"
+    finish: { outcome: handed-over, message: "${steps.why.finding.en}", next: gitops-fix, with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
   - id: memory
     when: params.setting == "" && (vars.fix == "raise-memory" || vars.cause.kind == "evicted")
     finish:

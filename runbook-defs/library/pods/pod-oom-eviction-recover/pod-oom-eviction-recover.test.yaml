@@ -11,6 +11,7 @@ given:
         memoryLimitBytes: 268435456 } }
     trace: { way: pause, deployer: { kind: Application, namespace: argocd, name: shop, pauseHolds: true } }
     pause: { revision: b }
+    argocd.pause-status: { state: "on" }
     workload-fails/latest: { failing: 1 }
     usual: { found: true, value: 250.4 }
     memory-fits/nodes: { items: [{ ready: true, allocatableMemoryBytes: 8589934592 }] }

@@ -30,6 +30,8 @@ wakeDeployment.title: Deployment に Pod の作成を再試行させる
 wakeDeployment.undo: このアノテーションは動作に影響しません。
 wakeStatefulSet.title: StatefulSet に Pod の作成を再試行させる
 wakeStatefulSet.undo: このアノテーションは動作に影響しません。
+control.title: 変更を元に戻すコントローラーがないことを確認
+controlled.message: ${params.object} の ${params.field} は変更していません。${steps.control.where.value().ja}
 form.title: 設定する値を確認
 put.title: ${params.object} を変更
 restart.title: ${params.workload} を再起動

@@ -15,6 +15,14 @@ parameters:
   trial: { type: duration, min: 1s, max: 10m, description: How long a fresh pod must stay Ready }
   downtime: { type: bool, description: Accept that serving pods stop before a fresh one runs }
 steps:
+  - id: control
+    title: Check that no controller would revert the change
+    action: kubernetes.controllers
+    with: { kind: '${params.object.split("/")[0]}', namespace: "${params.namespace}", name: '${params.object.split("/")[1]}', field: "${params.field}" }
+    on-failure: continue                  # the approval request names a controller too
+  - id: controlled
+    when: steps.control.reverts.orValue(false)
+    finish: { outcome: handed-over, message: "${params.field} of ${params.object} was not changed. ${steps.control.where.value().en}" }
   - id: form
     title: Confirm the value
     when: '!params.known && params.to != ""'

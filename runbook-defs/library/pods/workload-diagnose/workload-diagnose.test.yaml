@@ -10,6 +10,7 @@ given:
         - { kind: service-selector, object: Service/api, related: true, fix: { action: set-field, namespace: shop, object: Service/api,
             field: /spec/selector, before: '{"app":"api-server"}', after: '{"app":"api"}', known: true } }
     workload-has-cause/latest: { causes: [{ kind: service-selector, related: true }] }
+    kubernetes.controllers: {}
     around/health: {}
     around/alerts: {}
     around/freeze: {}
@@ -182,6 +183,12 @@ cases:
         causes: [{ kind: service-selector, related: true, managedBy: { tool: argocd }, fix: { action: set-field, namespace: shop, object: Service/api } }]
       trace: { way: manual }
     expect: { outcome: handed-over, message: make the change there, ran: [] }
+
+  - name: a field that an autoscaler would revert is handed over before any approval
+    answers:
+      control: { reverts: true, where: { en: "Change it in ScaledObject shop/api (spec.minReplicaCount, spec.maxReplicaCount)." } }
+    responders: []
+    expect: { outcome: handed-over, message: ScaledObject shop/api, asked: [], ran: [] }
 
   - name: a fault in a declared repository goes to gitops-fix
     answers:

@@ -58,6 +58,7 @@ cases:
         { routes: [VirtualService/api], managedBy: { tool: argocd, name: shop },
           destinations: [{ name: api/v1, weight: 80, ready: 3 }, { name: api/v2, weight: 20, ready: 0 }] }
       pause: { revision: b }
+      argocd.pause-status: { state: "on" }
       copes: { error: denied }
     responders:
       - { at: move, by: hanako, approve: true }

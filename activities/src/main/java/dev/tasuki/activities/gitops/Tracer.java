@@ -144,7 +144,10 @@ public record Tracer(
     // Flux does not say which commit a chart with an unchanged version is from.
     RevCommit deployed = copy.commit(source.applied()).orElse(head.get());
     List<CommitSearch.Suspect> suspects =
-        new CommitSearch(fault, source, copy, deployed, clock.instant()).suspects();
+        new CommitSearch(fault, source, copy, deployed, clock.instant())
+            .suspects().stream()
+                .filter(suspect -> new RevertPlan(fault, repository, copy, suspect).helps())
+                .toList();
     if (suspects.size() > 1) {
       List<Text> named = new ArrayList<>();
       for (CommitSearch.Suspect suspect : suspects) {
@@ -156,14 +159,10 @@ public record Tracer(
               fault.object(),
               Text.join("; ", ShortList.ofTexts(named, LISTED))));
     }
-    Optional<RevertPlan> revert =
-        suspects.stream()
-            .map(suspect -> new RevertPlan(fault, repository, copy, suspect))
-            .filter(RevertPlan::helps)
-            .findFirst();
-    return revert.isPresent()
-        ? revert.get().of(source, base, head.get(), deployed)
-        : new EditPlan(fault, copy).of(source, base, head.get());
+    return suspects.isEmpty()
+        ? new EditPlan(fault, copy).of(source, base, head.get())
+        : new RevertPlan(fault, repository, copy, suspects.getFirst())
+            .of(source, base, head.get(), deployed);
   }
 
   private static Text placed(Text commit, CommitSearch.Suspect suspect) {

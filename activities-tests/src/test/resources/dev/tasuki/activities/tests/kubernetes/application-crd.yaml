@@ -62,11 +62,13 @@ spec:
                         path: { type: string }
                         chart: { type: string }
                         targetRevision: { type: string }
+                        helm: { type: object, properties: { valueFiles: { type: array, items: { type: string } } } }
                     sources: &sources { type: array, items: *source }
             spec:
               type: object
               properties:
                 project: { type: string }
+                ignoreDifferences: { type: array, items: { type: object, x-kubernetes-preserve-unknown-fields: true } }
                 source: *source
                 sources: *sources
                 syncPolicy:
@@ -85,7 +87,7 @@ spec:
               properties:
                 sync:
                   type: object
-                  properties: { revision: { type: string }, revisions: { type: array, items: { type: string } } }
+                  properties: { status: { type: string }, revision: { type: string }, revisions: { type: array, items: { type: string } } }
                 resources:
                   type: array
                   items: { type: object, x-kubernetes-preserve-unknown-fields: true }
@@ -96,6 +98,8 @@ spec:
                     required: [id]
                     properties:
                       id: { type: integer, format: int64 }
+                      deployStartedAt: { type: string, format: date-time }
+                      deployedAt: { type: string, format: date-time }
                       revision: { type: string }
                       revisions: { type: array, items: { type: string } }
                       source: *source
