@@ -149,6 +149,7 @@ public final class Diagnoser {
             situation.now().minus(cluster.snapshot().asked().recent()))
         .stream()
         .limit(20)
+        .map(Change::withoutOwnedFields)
         .toList();
   }
 
@@ -163,13 +164,28 @@ public final class Diagnoser {
         suspect.container(),
         ranked.depth >= 0,
         Bilingual.of(suspect.summary()),
-        worded(suspect.evidence()),
+        worded(Stream.concat(revert(suspect).stream(), suspect.evidence().stream()).toList()),
         worded(suspect.rivals()),
         worded(ranked.symptoms),
         suspect.proposal().typed(fix(suspect)),
         manager(suspect),
         ShortText.of(suspect.reason(), 128),
         ShortText.of(suspect.error(), 400));
+  }
+
+  /**
+   * Says so if Tasuki has lately changed the object of this cause, and somebody has put it back.
+   */
+  private Optional<Text> revert(Suspect suspect) {
+    Fix fix = suspect.proposal().typed(Text.EMPTY);
+    return Stream.of(
+            cluster.find(suspect.namespace(), suspect.object()),
+            fix.object().isEmpty()
+                ? suspect.workload().map(Workload::resource)
+                : cluster.find(fix.namespace(), fix.object()))
+        .flatMap(Optional::stream)
+        .flatMap(object -> Phrases.reverted(situation, object).stream())
+        .findFirst();
   }
 
   private static List<Bilingual> worded(Collection<Text> texts) {
@@ -195,7 +211,11 @@ public final class Diagnoser {
     return by.tool().isEmpty() || lasting
         ? suspect.proposal().text()
         : Text.join(
-            " ", suspect.proposal().text(), Text.of("diagnosis.managed", by.tool(), by.name()));
+            " ",
+            suspect.proposal().text(),
+            by.tool().equals("helm")
+                ? Text.of("diagnosis.managed-by-helm", by.name())
+                : Text.of("diagnosis.managed", by.tool(), by.name()));
   }
 
   private Text finding(List<ApiObject> services) {
@@ -243,6 +263,7 @@ public final class Diagnoser {
             ? Text.of("diagnosis.elsewhere", namespace)
             : first ? Text.of("diagnosis.in", namespace) : Text.of("diagnosis.also", namespace));
     parts.add(suspect.summary());
+    revert(suspect).ifPresent(parts::add);
     parts.addAll(
         suspect.evidence().stream()
             .filter(one -> !one.equals(harm.text()))
@@ -298,18 +319,24 @@ public final class Diagnoser {
   }
 
   private Text change(Change change) {
-    Text what =
-        change.field().isEmpty()
-            ? Text.of("diagnosis.change-created")
-            : change.before().equals(change.after())
-                ? Phrases.fields(change)
-                : new Difference(change.field(), change.before(), change.after()).text();
     return Text.of(
         "diagnosis.change",
         change.object(),
-        what,
+        what(change),
         situation.age(change.at()),
         change.by().isEmpty() ? "?" : change.by());
+  }
+
+  private static Text what(Change change) {
+    if (change.field().isEmpty()) {
+      return Text.of("diagnosis.change-created");
+    }
+    if (change.isOfUnknownFields()) {
+      return Text.of("diagnosis.change-written");
+    }
+    return change.before().equals(change.after())
+        ? Text.literal(change.field())
+        : new Difference(change.field(), change.before(), change.after()).text();
   }
 
   private static Text rivals(Suspect suspect) {

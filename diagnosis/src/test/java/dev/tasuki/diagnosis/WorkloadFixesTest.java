@@ -223,7 +223,7 @@ class WorkloadFixesTest {
       textBlock =
           """
   'f:maxReplicas':{}#helm changed spec.maxReplicas of
-  'f:maxReplicas':{},'f:metrics':{}#helm changed one or more of spec.maxReplicas, spec.metrics of
+  'f:maxReplicas':{},'f:metrics':{}#helm last wrote
   """)
   void theFieldsThatAWriterOwnsAreNotAllCalledChanged(String owned, String said) {
     Snapshot snapshot =

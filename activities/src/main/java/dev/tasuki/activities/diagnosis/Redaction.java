@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.activities.kubernetes.view.ManagingTools;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.catalogue.kubernetes.ManagedBy;
@@ -66,6 +67,7 @@ final class Redaction {
     GenericKubernetesResource head = new GenericKubernetesResource();
     head.setMetadata(Json.convert(metadata, ObjectMeta.class));
     ManagedBy manager = ManagingTools.of(head);
+    Optional<ChangeMark.Revert> revert = ChangeMark.revertOf(object);
     String applied = metadata.path("annotations").path(APPLIED).asText();
     if (kind.equals("Secret")) {
       object.retain("metadata");
@@ -100,6 +102,13 @@ final class Redaction {
     if (object.path("status") instanceof ObjectNode status) {
       status.remove(List.of("images", "nodeInfo", "runtimeHandlers"));
     }
+    revert.ifPresent(
+        one ->
+            object
+                .putObject(ApiObject.REVERTED)
+                .put("by", one.by())
+                .put("at", one.at().toString())
+                .put("field", one.field()));
     return new ApiObject(object);
   }
 
@@ -140,7 +149,7 @@ final class Redaction {
     if (node instanceof ObjectNode object) {
       object.remove("caBundle");
       if (object.path("annotations") instanceof ObjectNode notes) {
-        notes.remove(APPLIED);
+        notes.remove(List.of(APPLIED, ChangeMark.ANNOTATION));
         ApiFields.map(notes)
             .forEach(
                 (key, value) ->

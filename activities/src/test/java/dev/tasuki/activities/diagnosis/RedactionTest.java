@@ -3,8 +3,15 @@ package dev.tasuki.activities.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.values.json.Json;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RedactionTest {
@@ -65,5 +72,30 @@ class RedactionTest {
         .isEqualTo(map.text("/data/B_TOKEN"))
         .isNotEqualTo(map.text("/data/C_TOKEN"));
     assertThat(Json.write(map)).doesNotContain("hunter").contains("db:80");
+  }
+
+  @Test
+  void theDigestsOfReplacedValuesAreLeftOutAndASecretGetsNone() {
+    ConfigMap settings =
+        new ConfigMapBuilder()
+            .withNewMetadata()
+            .withName("api")
+            .endMetadata()
+            .addToData("pin", "1234")
+            .build();
+    Secret secret =
+        new SecretBuilder()
+            .withNewMetadata()
+            .withName("api")
+            .endMetadata()
+            .addToData("pin", "MTIzNA==")
+            .build();
+    String mark = ChangeMark.of("run", settings, List.of("/data/pin")).orElseThrow();
+    settings.getMetadata().setAnnotations(Map.of(ChangeMark.ANNOTATION, mark));
+
+    ApiObject kept = new Redaction().of("ConfigMap", Json.mapper().valueToTree(settings));
+
+    assertThat(kept.json().toString()).doesNotContain(ChangeMark.ANNOTATION);
+    assertThat(ChangeMark.of("run", secret, List.of("/data/pin"))).isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.diagnosis.rule;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Change;
 import dev.tasuki.diagnosis.change.Difference;
 import dev.tasuki.diagnosis.change.TemplateFields;
@@ -12,6 +13,7 @@ import dev.tasuki.diagnosis.path.Call;
 import dev.tasuki.diagnosis.path.ErrorLine;
 import dev.tasuki.diagnosis.path.FailingRequests;
 import dev.tasuki.diagnosis.path.Situation;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -56,16 +58,12 @@ public final class Phrases {
 
   public static Text changed(Situation situation, Change change) {
     String age = situation.age(change.at());
+    if (change.isOfUnknownFields()) {
+      return Text.of("diagnosis.wrote", change.by(), change.object(), age);
+    }
     return change.field().isEmpty()
         ? Text.of("diagnosis.changed-unknown", change.object(), age)
-        : Text.of("diagnosis.changed", change.by(), fields(change), change.object(), age);
-  }
-
-  /** The field of a change, or those of which it changed some. */
-  public static Text fields(Change change) {
-    return change.namesSeveralFields()
-        ? Text.of("diagnosis.some-of", change.field())
-        : Text.literal(change.field());
+        : Text.of("diagnosis.changed", change.by(), change.field(), change.object(), age);
   }
 
   /** The latest edit of this field; empty if there was none lately. */
@@ -74,6 +72,22 @@ public final class Phrases {
         .filter(edit -> situation.recent(edit.at()))
         .map(edit -> changed(situation, edit))
         .orElse(Text.EMPTY);
+  }
+
+  /** Who has lately reverted a change that Tasuki made to it. */
+  public static Optional<Text> reverted(Situation situation, ApiObject object) {
+    JsonNode revert = object.json().path(ApiObject.REVERTED);
+    Instant at = ApiFields.time(revert.path("at"));
+    if (!revert.isObject() || !situation.recent(at)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Text.of(
+            "diagnosis.reverted",
+            revert.path("by").asText(),
+            revert.path("field").asText(),
+            object.id(),
+            situation.age(at)));
   }
 
   /** The latest change of its replica count; empty if there was none lately. */

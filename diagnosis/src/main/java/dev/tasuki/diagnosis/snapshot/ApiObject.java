@@ -14,6 +14,9 @@ public final class ApiObject {
   /** The field in which a snapshot says which tool manages the object. */
   public static final String MANAGED_BY = "managedBy";
 
+  /** Who has reverted a change by Tasuki: {@code by}, {@code at} and {@code field}. */
+  public static final String REVERTED = "reverted";
+
   /** The field in which a snapshot keeps what {@code kubectl apply} last applied. */
   public static final String LAST_APPLIED = "lastApplied";
 

@@ -147,9 +147,7 @@ final class DiagnosisText {
   }
 
   private String fields(Change change) {
-    return change.namesSeveralFields()
-        ? texts.text("change.some-of", change.field())
-        : change.field();
+    return change.isOfUnknownFields() ? texts.text("change.written") : change.field();
   }
 
   private String value(String value) {

@@ -123,6 +123,16 @@ class ArgocdSyncIT {
   }
 
   @Test
+  void theCommitThatTheBranchResolvesToIsSyncedUnderAutomatedSync() {
+    app.argo().application(ArgocdCalls.APP, "{ prune: true, selfHeal: true }");
+
+    OperationEnd end =
+        app.handlers().output(SyncApplication.CONTRACT, app.sync("bbb222", false), app.attempt());
+
+    assertThat(end.revision()).isEqualTo("bbb222");
+  }
+
+  @Test
   void oneMoreObjectToDeleteVoidsTheApproval() {
     app.argo().application(ArgocdCalls.APP, "");
     Look look = app.handlers().look(SyncApplication.CONTRACT, app.sync("", true));
@@ -141,6 +151,15 @@ class ArgocdSyncIT {
                           "shop",
                           "name",
                           "old",
+                          "requiresPruning",
+                          true),
+                      Map.of(
+                          "kind",
+                          "Job",
+                          "name",
+                          "migrate",
+                          "hook",
+                          true,
                           "requiresPruning",
                           true)));
               return application;

@@ -49,7 +49,7 @@ record FieldPath(List<String> steps) {
     }
   }
 
-  /** The {@code fieldsV1} of an entry that owns these fields. */
+  /** These fields as an entry of managedFields writes them. */
   static ObjectNode tree(Set<FieldPath> fields) {
     ObjectNode tree = Json.mapper().createObjectNode();
     fields.forEach(field -> field.nodeIn(tree));

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.activities.kubernetes.view.ObjectDifferences;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
@@ -66,7 +67,9 @@ public record SetFieldHandler(KubernetesClients clients)
         Effects.of(List.of(Text.of("apply.changes", place.shown())), Effects.data(fields)),
         () -> {
           attempt.progress(Map.of("uid", uid, "line", "changes " + place.shown()));
-          object.merge(found, patch, "");
+          List<String> replaced =
+              ChangeMark.replaced(input.field(), at(found, input.field()), at(then, input.field()));
+          object.merge(found, Reverts.marked(patch, found, replaced, attempt), "");
           return new Output(true, uid);
         });
   }
@@ -74,6 +77,11 @@ public record SetFieldHandler(KubernetesClients clients)
   @Override
   public ContractFacts facts(Input input, Attempt attempt) {
     return contract().facts(new TreeMap<>(Map.of("kind", input.kind())));
+  }
+
+  private static JsonNode at(GenericKubernetesResource object, String field) {
+    JsonNode tree = Json.mapper().valueToTree(object);
+    return tree.at(field);
   }
 
   /** By the server's dry run, since it fills in defaults and respells quantities. */

@@ -88,6 +88,14 @@ record ContainerResources(SortedMap<String, String> amounts) {
         .allMatch(entry -> same(amount(entry.getKey()), entry.getValue()));
   }
 
+  /** The amounts that are not as wanted, as JSON pointers below that of their container. */
+  List<String> replacedBy(ContainerResources wanted, String container) {
+    return wanted.amounts.keySet().stream()
+        .filter(key -> !same(amount(key), wanted.amount(key)))
+        .map(key -> container + "/resources/" + key.replace('.', '/'))
+        .toList();
+  }
+
   private static boolean same(String one, String other) {
     if (one.equals(NONE) || other.equals(NONE)) {
       return one.equals(other);

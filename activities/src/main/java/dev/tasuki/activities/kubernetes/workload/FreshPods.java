@@ -2,6 +2,7 @@ package dev.tasuki.activities.kubernetes.workload;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.object.OneObject;
+import dev.tasuki.activities.kubernetes.object.Reverts;
 import dev.tasuki.activities.kubernetes.view.PodFields;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.values.message.Text;
@@ -49,6 +50,11 @@ record FreshPods(
     int most = 0;
     while (true) {
       WorkloadPods seen = read();
+      Optional<Text> reverted = Reverts.ofThisRun(seen.workload(), attempt);
+      if (reverted.isPresent()) {
+        return reverted;
+      }
+
       Instant now = clock.instant();
       List<Pod> fresh = awaited.fresh().apply(seen);
       Optional<Pod> failed = fresh.stream().filter(PodHealth::failed).findFirst();

@@ -3,7 +3,9 @@ package dev.tasuki.activities.kubernetes.workload;
 import dev.tasuki.activities.kubernetes.object.Effects;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.Resumed;
+import dev.tasuki.activities.kubernetes.object.Reverts;
 import dev.tasuki.activities.kubernetes.object.RunMark;
+import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
@@ -118,17 +120,19 @@ record RolloutChange(
                 Workloads.manner(read)));
     effects.addAll(
         Effects.first(LINES, Templates.differences(present, Revisions.template(wanted))));
-    return new RolloutChange(
+    Map<String, Object> patch =
         Map.of(
             "metadata",
             annotation(Rollout.ROLLED_BACK_BY, token + " " + wanted.number()),
             "spec",
-            Map.of("template", template)),
-        facts,
-        effects,
-        false,
-        "",
-        wanted.number());
+            Map.of("template", template));
+    List<String> replaced =
+        ChangeMark.replaced(
+            "/spec/template",
+            Json.mapper().valueToTree(present),
+            Json.mapper().valueToTree(Revisions.template(wanted)));
+    return new RolloutChange(
+        Reverts.marked(patch, read, replaced, attempt), facts, effects, false, "", wanted.number());
   }
 
   private static RolloutChange pause(

@@ -1,6 +1,7 @@
 package dev.tasuki.activities.kubernetes.workload;
 
 import dev.tasuki.activities.kubernetes.object.Conflicts;
+import dev.tasuki.activities.kubernetes.object.Reverts;
 import dev.tasuki.activities.kubernetes.view.Metadata;
 import dev.tasuki.activities.kubernetes.view.PodFields;
 import dev.tasuki.activities.kubernetes.view.Tree;
@@ -143,6 +144,12 @@ final class RolloutTrial {
       return;
     }
     Optional<Text> failure = failure(fresh, trial, START);
+    Optional<Text> reverted = Reverts.ofThisRun(fresh.workload().get(), fresh.attempt());
+    if (reverted.isPresent()) {
+      finish(fresh, Map.of());
+      throw new RunbookException(
+          RunbookError.ROLLOUT_STOPPED, Text.join(": ", shown, reverted.get()));
+    }
     if (failure.isPresent()) {
       Revision present = fresh.read().present();
       Text why = fresh.explained(failure.get(), pod -> !WorkloadPods.isOf(pod, present));

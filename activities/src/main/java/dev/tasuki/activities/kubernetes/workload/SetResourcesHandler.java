@@ -8,6 +8,7 @@ import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.Resumed;
+import dev.tasuki.activities.kubernetes.object.Reverts;
 import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.PodFields;
@@ -186,8 +187,20 @@ public record SetResourcesHandler(KubernetesClients clients, InstantSource clock
     if (!input.inPlace()) {
       Map<String, Object> patch =
           Map.of("spec", Map.of("template", Map.of("spec", wanted.patch(input.container()))));
+      int index =
+          Tree.maps(template, "spec", "containers").stream()
+              .map(one -> Tree.text(one, "name"))
+              .toList()
+              .indexOf(input.container());
+      List<String> replaced =
+          ofTemplate.replacedBy(wanted, "/spec/template/spec/containers/" + index);
       TemplateChange change =
-          TemplateChange.of(patch, read, 0, input.trial(), fresh(input, attempt));
+          TemplateChange.of(
+              Reverts.marked(patch, read, replaced, attempt),
+              read,
+              0,
+              input.trial(),
+              fresh(input, attempt));
       Holder holder = new Holder(place.shown(), workload, read, change.patch(), "", ofTemplate);
       return new Seen(
           uid,

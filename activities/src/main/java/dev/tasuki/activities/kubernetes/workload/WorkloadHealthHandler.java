@@ -1,6 +1,7 @@
 package dev.tasuki.activities.kubernetes.workload;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.object.Reverts;
 import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
 import dev.tasuki.activities.kubernetes.view.PodFields;
@@ -62,7 +63,9 @@ public record WorkloadHealthHandler(KubernetesClients clients, InstantSource clo
     boolean evictedAgain =
         recent.isPresent() && evictions.stream().filter(one -> one.at().isAfter(since)).count() > 1;
 
+    Optional<Text> reverted = Reverts.ofThisRun(pods.workload(), attempt);
     List<Text> seen = new ArrayList<>();
+    reverted.ifPresent(seen::add);
     seen.add(Text.of("health.available", progress.available(), progress.desired()));
     if (progress.updated() < progress.desired()) {
       seen.add(Text.of("health.updated", progress.updated()));
@@ -73,12 +76,12 @@ public record WorkloadHealthHandler(KubernetesClients clients, InstantSource clo
     recent.ifPresent(last -> seen.add(last.said()));
     Text words = Text.join("; ", seen).cut(FlatFields.TEXT);
     return new Output(
-        progress.done(),
+        progress.done() && reverted.isEmpty(),
         progress.desired(),
         progress.available(),
         failing.size(),
         recent.isPresent(),
-        hopeless.isPresent() || evictedAgain,
+        hopeless.isPresent() || evictedAgain || reverted.isPresent(),
         new Words(words.english(), FlatFields.text(words.in(Locale.JAPANESE), FlatFields.TEXT)));
   }
 

@@ -23,7 +23,7 @@ public record Change(
         String by,
     @Describe(
             value =
-                "The field; of several, one or more were changed. Empty if the object was created or they are unknown.",
+                "The field; `*` if only the write is known, and not which fields it changed. Empty if the object was created or the writer is unknown.",
             example = "spec.selector")
         @Bounds(max = "200")
         String field,
@@ -37,11 +37,19 @@ public record Change(
             example = "api-server")
         @Bounds(max = "200")
         String after) {
+  private static final String UNKNOWN_FIELDS = "*";
 
   /**
    * Kubernetes records which fields a writer owns, and not which of them its last write changed.
    */
-  public boolean namesSeveralFields() {
-    return field.contains(", ");
+  public boolean isOfUnknownFields() {
+    return field.equals(UNKNOWN_FIELDS) || field.contains(", ");
+  }
+
+  /** As it is reported: the fields that a writer merely owns are left out. */
+  public Change withoutOwnedFields() {
+    return isOfUnknownFields() && before.equals(after)
+        ? new Change(at, namespace, object, by, UNKNOWN_FIELDS, "", "")
+        : this;
   }
 }

@@ -48,7 +48,7 @@ public final class WorkloadHealth {
           boolean evicted,
       @Describe(
               value =
-                  "Pods of the present template keep crashing, cannot start, or keep being evicted.",
+                  "Pods of the present template keep crashing, cannot start, or keep being evicted; or somebody has reverted the change that this run made to it.",
               example = "false")
           boolean hopeless,
       @Describe(
