@@ -1,6 +1,6 @@
 texts: ja
 title: Argo CD の Application の同期の復旧
-summary: 承認後に、止まっている同期を中断し、承認者に示したリビジョンそのものに同期します（手動の変更は上書きされます）。repo server が応答しない場合はそれを再起動します。削除は prune 指定時のみ、${limits.maxPruned} 個までで、PVC・PV・Namespace・CRD は対象外です。ロールバック後など自動同期が停止中の Application は拒否します。同期を戻すには release-rollback を使います。認証情報・壊れたマニフェスト・変更不可のフィールドは手動で対応します。
+summary: 承認後に、止まっている同期を中断し、承認者に示したリビジョンそのものに同期します（手動の変更は上書きされます）。repo server が応答しない場合はそれを再起動します。削除は prune 指定時のみ、${limits.maxPruned} 個までで、PVC・PV・Namespace・CRD は対象外です。自動同期を Tasuki が停止している場合は argocd-autosync-restore を提案し、それ以外で停止中の場合は拒否します。同期を戻すには release-rollback を使います。認証情報・壊れたマニフェスト・変更不可のフィールドは手動で対応します。
 symptoms.1: Argo CD の同期に失敗する
 symptoms.2: Application が OutOfSync
 symptoms.3: 同期がフックで止まっている
@@ -15,6 +15,7 @@ limits.maxPruned: 1 回の同期で削除するオブジェクト数の上限
 well.message: ${params.application} は同期済みか、同期の開始から ${params.patience} 未満です。
 byHand.message: '${params.application} は再同期しても解決しません。Argo CD のメッセージ: ${listed(vars.app.errors + [vars.app.says], "なし")}。リポジトリとクラスターの認証情報、マニフェストを確認してください。変更不可のフィールドはオブジェクトの再作成が必要です。'
 findingRepo.message: Argo CD が ${params.application} を比較できません（${vars.app.errors[0]}）。実行すると argocd-repo-server を再起動します。メモリ不足でないか、Git が応答するかを確認してください。
+pausedByTasuki.message: ${params.application} の自動同期は Tasuki が停止しています。Git から障害の原因がなくなると再開されます。
 notPaused.message: ${params.application} の自動同期は停止されています。同期すると、ロールバックしたリリースが戻るおそれがあります。
 mayPrune.message: '数が多いかデータを持つ可能性があるため、次の削除は手動で行ってください: ${vars.app.surplus.join(", ")}。'
 finding.message: '${params.application} は ${vars.app.sync} です。前回の同期: ${listed(vars.app.says, "なし")}。実行すると ${vars.wanted} に同期します。意図的な変更でないか確認してください: ${listed(vars.app.differing, "なし")}。Git にないもの: ${listed(vars.app.surplus, "なし")}。'

@@ -7,14 +7,15 @@ given:
       status:
         sync: { status: OutOfSync, revision: 9be41aa }
         operationState: { phase: Running, startedAt: "2026-01-05T07:00:00Z", message: waiting for a hook }
-        resources: [{ kind: Deployment, name: api, status: OutOfSync }, { kind: PersistentVolumeClaim, name: old, requiresPruning: true }]
+        resources: [{ kind: Deployment, name: api, status: OutOfSync }, { kind: PersistentVolumeClaim, name: old, requiresPruning: true },
+                    { kind: Job, name: migrate, hook: true, requiresPruning: true }]
     before: {}
     stopped: { status: { operationState: { phase: Failed } } }
     healthy: { status: { sync: { status: Synced }, health: { status: Healthy } } }
 cases:
   - name: diagnose names what a sync would overwrite
     mode: diagnose
-    expect: { outcome: done, ran: [], message: "on purpose: Deployment/api" }
+    expect: { outcome: done, ran: [], message: "on purpose: Deployment/api. No longer in Git: PersistentVolumeClaim/old." }
   - name: a sync that hangs is broken off, and the revision that was shown is synced
     responders: [{ at: mend, by: hanako, approve: true }]
     expect: { outcome: done, ran: [stop, sync], inputs: { sync: { revision: 9be41aa, prune: false } } }
@@ -24,6 +25,13 @@ cases:
   - name: a release that was rolled back is not brought back
     answers: { app: { spec: { syncPolicy: { automated: { enabled: false } } }, status: { sync: { status: OutOfSync, revision: 9be41aa } } } }
     expect: { outcome: refused, ran: [], message: was paused }
+  - name: a pause by Tasuki is left to the runbook that ends it
+    answers:
+      app:
+        metadata: { annotations: { tasuki.dev/autosync-paused-by: "release-rollback:prod-a:1 first" } }
+        spec: { syncPolicy: { automated: { enabled: false } } }
+        status: { sync: { status: OutOfSync, revision: 9be41aa } }
+    expect: { outcome: handed-over, ran: [], message: Tasuki has paused }
   - name: diagnose finds a repo server that does not answer
     mode: diagnose
     answers: { app: { status: { conditions: [{ type: ComparisonError, message: "rpc error: code = Unavailable" }] } } }

@@ -5,8 +5,8 @@ owner: "@platform-sre"
 summary: >-
   After approval, terminates a sync that hangs and syncs exactly the revision that the approvers saw, which overwrites
   manual changes. If the repo server does not respond, it restarts that instead. It prunes only with "prune", at most
-  ${limits.maxPruned} objects, and never a claim, volume, namespace or definition. It refuses an Application whose automatic sync was paused,
-  for example after a rollback. To undo a sync, use release-rollback. Credentials, broken manifests and immutable fields
+  ${limits.maxPruned} objects, and never a claim, volume, namespace or definition. If Tasuki has paused auto-sync,
+  it proposes argocd-autosync-restore; if somebody else has, it refuses. To undo a sync, use release-rollback. Credentials, broken manifests and immutable fields
   need manual work.
 symptoms:
   - Argo CD sync failed
@@ -60,6 +60,13 @@ decide:
       message: >-
         Argo CD cannot compare ${params.application}: ${vars.app.errors[0]}. It would restart argocd-repo-server. Check
         whether that runs out of memory, and whether Git answers.
+  - id: pausedByTasuki
+    when: "!vars.repoDown && vars.app.paused && vars.app.pausedByTasuki"
+    finish:
+      outcome: handed-over
+      message: Tasuki has paused the auto-sync of ${params.application}. It is switched on again when Git no longer has the fault.
+      next: argocd-autosync-restore
+      with: { namespace: "${params.namespace}", application: "${params.application}" }
   - id: notPaused
     assert: vars.repoDown || !vars.app.paused
     message: The automatic sync of ${params.application} was paused. A sync may bring back a release that was rolled back.

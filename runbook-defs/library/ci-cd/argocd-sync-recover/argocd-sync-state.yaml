@@ -18,11 +18,12 @@ steps:
         result.?status.?conditions.orValue([]).filter(c, c.type in ["ComparisonError", "InvalidSpecError", "UnknownError"])
         .map(c, string(c.message))
       paused: result.?spec.?syncPolicy.?automated.?enabled.orValue(true) == false
+      pausedByTasuki: result.?metadata.?annotations[?"tasuki.dev/autosync-paused-by"].hasValue()
       differing: >-
         result.?status.?resources.orValue([]).filter(r, r.?status.orValue("") == "OutOfSync")
         .map(r, string(r.kind) + "/" + string(r.name))
       surplus: >-
-        result.?status.?resources.orValue([]).filter(r, r.?requiresPruning.orValue(false) == true)
+        result.?status.?resources.orValue([]).filter(r, r.?requiresPruning.orValue(false) == true && r.?hook.orValue(false) != true)
         .map(r, string(r.kind) + "/" + string(r.name))
 outputs:
   app: steps.app

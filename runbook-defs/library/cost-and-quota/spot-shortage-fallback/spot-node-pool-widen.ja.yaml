@@ -16,3 +16,4 @@ forbid.title: スポットのみに戻す（オンデマンドのノードは入
 taken.title: 新しい設定で NodePool が Ready になるまで確認
 finish-2.message: ${params.name} はオンデマンドを起動できるようになりました。実際の起動は未確認です。Git に反映し、Pending の Pod が配置されることを確認してください。
 taken.status: '${result.ready ? "NodePool は Ready です" : "変更後の NodePool はまだ Ready になっていません"}'
+controlled.message: ${params.name} は Spot しか起動できません。${steps.control.where.ja}

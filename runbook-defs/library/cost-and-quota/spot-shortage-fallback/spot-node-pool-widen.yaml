@@ -17,6 +17,12 @@ steps:
     finish:
       outcome: no-action
       message: ${params.name} is not restricted to Spot. Check its limits, and pods that select Spot themselves.
+  - id: control
+    action: kubernetes.controllers
+    with: { apiVersion: karpenter.sh/v1, kind: NodePool, name: "${params.name}", field: /spec/template/spec/requirements }
+  - id: controlled
+    when: steps.control.reverts
+    finish: { outcome: handed-over, message: "${params.name} may launch only Spot. ${steps.control.where.en}" }
   - id: finding
     when: run.mode == "diagnose"
     finish:

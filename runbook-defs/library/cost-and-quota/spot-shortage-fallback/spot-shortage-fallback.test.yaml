@@ -2,6 +2,7 @@ test: spot-shortage-fallback
 given:
   params: { group: workers }
   answers:
+    control: {}
     groups:
       autoScalingGroups:
         - { desiredCapacity: 3, maxSize: 9, mixedInstancesPolicy: { instancesDistribution: {
@@ -51,6 +52,10 @@ cases:
         pool/allow:
           patch: { spec: { template: { spec: { requirements: [
                    { key: karpenter.sh/capacity-type, operator: In, values: [spot, on-demand] } ] } } } }
+  - name: a NodePool that Argo CD would set back is left to Git
+    params: { group: "", nodePool: batch, cluster: prod-a }
+    answers: { control: { reverts: true, where: { en: The manifest is in nodes.git. } } }
+    expect: { outcome: handed-over, ran: [], message: nodes.git }
   - name: an undo binds it to Spot again
     params: { group: "", nodePool: batch, cluster: prod-a }
     answers: { taken: { error: denied } }

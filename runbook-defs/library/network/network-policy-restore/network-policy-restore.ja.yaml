@@ -4,7 +4,7 @@ summary: >-
   Kubernetes はポリシーの履歴を持ちません。saved に Git やバックアップの spec を渡すと、指定したポリシーをその内容に戻します。
   delete を指定すると、指定したポリシーを削除します。どちらもなければ、原因の候補（直近 2 時間で最新のポリシー）を示すだけです。
   どちらの変更も承認が必要で、切り戻すと元の状態に戻ります。
-  隔離用のポリシーと Argo CD・Flux の管理下のものは変更しません。実際の通信は確認しません。
+  隔離用のポリシーと Argo CD・Flux が元に戻すものは変更しません。実際の通信は確認しません。
 symptoms.1: 変更後に Pod 間で通信できない
 symptoms.2: 全拒否のポリシーが追加された
 symptoms.3: NetworkPolicy が削除・編集された
@@ -21,7 +21,7 @@ well.message: >-
   ${params.namespace} に、最近書き込まれたポリシーや saved と異なるポリシーはありません。現在のポリシー: ${listed(steps.policies.names, "なし")}。
   ポリシーやフィールドの削除が原因なら policy と saved を指定してください。それ以外は通信相手の Namespace とセキュリティグループを確認してください。
 one.message: ${steps.policies.found.map(p, string(p.metadata.name)).join("、")} は同時に書き込まれました。1 つを policy に指定してください。
-gitOps.message: ${vars.name} は Argo CD か Flux の管理下です。Git で revert してください。
+gitOps.message: ${steps.control.where.value().ja}
 notWideOpen.message: saved の spec は 80 と 443 以外のポートをインターネット全体に開放します。意図したものなら手作業で適用してください。
 finding.message: >-
   ${vars.name} ${size(vars.was) == 0 ? "は存在しません" : params.saved != "" ? "は saved の spec と異なります"

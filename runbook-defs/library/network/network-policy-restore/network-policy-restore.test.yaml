@@ -2,6 +2,7 @@ test: network-policy-restore
 given:
   params: { namespace: shop, steady: 5s }
   answers:
+    control: {}
     all:
       items:
         - { metadata: { name: api, uid: u1, creationTimestamp: "2025-06-01T00:00:00Z" }, spec: { podSelector: {}, egress: [{}], policyTypes: [Egress] } }
@@ -69,5 +70,6 @@ cases:
     expect: { outcome: refused, ran: [], message: the whole internet }
   - name: a policy of Argo CD is left to Git
     params: { policy: api }
-    answers: { all: { items: [{ metadata: { name: api, creationTimestamp: "2025-06-01T00:00:00Z", annotations: { argocd.argoproj.io/tracking-id: a } } }] } }
-    expect: { outcome: handed-over, ran: [] }
+    answers: { all: { items: [{ metadata: { name: api, creationTimestamp: "2025-06-01T00:00:00Z" } }] },
+               control: { reverts: true, where: { en: "The manifest is in shop.git." } } }
+    expect: { outcome: handed-over, message: shop.git, ran: [] }

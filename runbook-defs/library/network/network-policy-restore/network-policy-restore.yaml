@@ -6,7 +6,7 @@ summary: >-
   Kubernetes keeps no history of policies. With "saved" (the spec from your Git repository or backup), it sets the named
   policy to that spec. With "delete" it deletes the named policy. With neither it only reports the suspect: the policy
   that was created or edited last, within two hours. Both changes need approval, and an undo restores the previous state. It does not touch
-  quarantines, or policies managed by Argo CD or Flux. It does not test the traffic itself.
+  quarantines, or policies that Argo CD or Flux would revert. It does not test the traffic itself.
 symptoms: [pods cannot reach each other after a change, new default-deny policy, NetworkPolicy was deleted or edited]
 target: cluster
 max-duration: 45m
@@ -57,10 +57,13 @@ decide:
   - set:
       name: string(vars.was.?metadata.?name.orValue(params.policy))
       labels: vars.was.?metadata.?labels.orValue({})
-      notes: vars.was.?metadata.?annotations.orValue({})
-  - id: gitOps                            # the tool would revert the change
-    when: '[vars.labels, vars.notes].exists(m, m.exists(key, string(key).matches("^argocd.argoproj.io/(instance|tracking-id)$|toolkit.fluxcd.io/name$")))'
-    finish: { outcome: handed-over, message: "Argo CD or Flux manages ${vars.name}. Revert it in Git." }
+  - id: control
+    when: size(vars.was) > 0
+    action: kubernetes.controllers
+    with: { kind: NetworkPolicy, namespace: "${params.namespace}", name: "${vars.name}", field: /spec }
+  - id: gitOps
+    when: steps.control.reverts.orValue(false)
+    finish: { outcome: handed-over, message: "${steps.control.where.value().en}" }
   - id: notWideOpen
     assert: >-
       !vars.specs[0].ingress.exists(rule, rule.?from.orValue([]).exists(peer, string(peer.?ipBlock.?cidr.orValue("")).endsWith("/0"))

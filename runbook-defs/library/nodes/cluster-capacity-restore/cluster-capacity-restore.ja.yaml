@@ -32,3 +32,4 @@ words:
   the {0} limit: 上限（{0}）
   the number of nodes: ノード数
   the maximum: 最大数
+controlled.message: ${steps.why.finding.ja}${steps.control.where.value().ja}

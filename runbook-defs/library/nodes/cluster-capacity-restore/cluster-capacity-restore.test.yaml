@@ -1,6 +1,7 @@
 test: cluster-capacity-restore
 given:
   answers:
+    control: {}
     kubernetes.capacity:
       { causes: [pool-limit, pods-wait], complete: true, waiting: 4,
         fix: { action: raise-pool-limit, name: general, resource: cpu, before: "100", after: "150" } }
@@ -14,6 +15,10 @@ cases:
     mode: diagnose
     responders: []
     expect: { outcome: done, ran: [], message: raise the cpu limit of general from 100 to 150 }
+  - name: a limit that Argo CD would set back is left to Git
+    answers: { control: { reverts: true, where: { en: The manifest is in nodes.git. } } }
+    responders: []
+    expect: { outcome: handed-over, ran: [], message: nodes.git }
   - name: the limit of a NodePool is raised
     expect: { outcome: done, ran: [limit], inputs: { limit: { patch: { spec: { limits: { cpu: "150" } } } } } }
   - name: if as many pods wait as before, an undo sets the limit back

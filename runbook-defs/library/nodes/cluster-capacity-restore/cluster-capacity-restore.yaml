@@ -48,6 +48,13 @@ decide:
       what: >-
         translated(vars.fix.action == "raise-pool-limit" ? fill("the {0} limit", vars.fix.resource)
         : vars.fix.action == "add-nodes" ? "the number of nodes" : "the maximum")
+  - id: control
+    when: vars.fix.action == "raise-pool-limit"
+    action: kubernetes.controllers
+    with: { apiVersion: karpenter.sh/v1, kind: NodePool, name: "${vars.fix.name}", field: /spec/limits }
+  - id: controlled
+    when: steps.control.reverts.orValue(false)
+    finish: { outcome: handed-over, message: "${steps.why.finding.en} ${steps.control.where.value().en}" }
   - id: finding
     when: run.mode == "diagnose"
     finish:

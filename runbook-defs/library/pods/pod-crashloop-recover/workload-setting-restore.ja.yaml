@@ -9,7 +9,8 @@ given.message: ${params.setting} の正しい値を value に指定してくだ�
 user.title: Pod が使う ConfigMap を確認
 used.message: '${params.pod} は ${vars.name} を使っていません。使用中の ConfigMap: ${listed(steps.user.maps, "なし")}。'
 was.title: 現在の値を確認
-elsewhere.message: ${vars.name} は immutable か、Argo CD または Flux の管理下です。Git で元に戻してください。
+elsewhere.message: ${vars.name} は immutable です。Git で元に戻してください。
+controlled.message: ${steps.control.where.ja}
 visible.message: ${params.setting} は認証情報を含みます。Tasuki からは見えず、元に戻せないため、手作業で設定してください。
 differs.message: ${params.setting} はすでにその値です。Pod を再起動するには setting なしで開始してください。
 finding.message: >-

@@ -33,12 +33,16 @@ steps:
       uid: string(result.?metadata.?uid.orValue(""))
       exists: result.?data[?vars.key].hasValue()
       text: string(result.?data[?vars.key].orValue(""))
-      atSource: >-
-        result.?immutable.orValue(false) == true || [result.?metadata.?labels.orValue({}), result.?metadata.?annotations.orValue({})]
-        .exists(m, m.exists(k, string(k).matches("^argocd.argoproj.io/(instance|tracking-id)$|toolkit.fluxcd.io/name$")))
+      immutable: result.?immutable.orValue(false) == true
   - id: elsewhere
-    when: steps.was.atSource
-    finish: { outcome: handed-over, message: "${vars.name} is immutable, or Argo CD or Flux manages it. Revert it in Git." }
+    when: steps.was.immutable
+    finish: { outcome: handed-over, message: "${vars.name} is immutable. Revert it in Git." }
+  - id: control
+    action: kubernetes.controllers
+    with: { kind: ConfigMap, namespace: "${params.namespace}", name: "${vars.name}", field: "/data/${vars.key}" }
+  - id: controlled
+    when: steps.control.reverts
+    finish: { outcome: handed-over, message: "${steps.control.where.en}" }
   - id: visible                           # an undo would write the mark instead of the credential
     assert: '!steps.was.text.contains("(hidden)")'
     message: ${params.setting} holds a credential, which Tasuki hides and could not put back. Set it manually.

@@ -1,6 +1,6 @@
 texts: ja
 title: 待機中の Pod のための余裕の確保
-summary: Namespace の Pod が起動できない理由を調べます。承認後に、使い切った ResourceQuota の引き上げ、指定したマネージドノードグループへのノード追加、上限に達したオートスケーラーの引き上げのうち最初に該当する 1 つを、最大 50 % の範囲で行います。変更は残るので Git にも反映してください。taint・アフィニティ・cordon されたノード・ボリュームは原因を示し、手動で対応します。Pod の削除や Disruption Budget の緩和はしません。
+summary: Namespace の Pod が起動できない理由を調べます。承認後に、使い切った ResourceQuota の引き上げ、指定したマネージドノードグループへのノード追加、上限に達したオートスケーラーの引き上げのうち最初に該当する 1 つを、最大 50 % の範囲で行います。KEDA・Argo CD・Flux が元に戻す場合は、代わりに編集すべき場所を示します。それ以外では変更は残るので Git にも反映してください。taint・アフィニティ・cordon されたノード・ボリュームは原因を示し、手動で対応します。Pod の削除や Disruption Budget の緩和はしません。
 symptoms.1: Pod が Pending のまま
 symptoms.2: スケジューリングの失敗
 symptoms.3: CPU やメモリの不足
@@ -24,6 +24,7 @@ why.title: 原因を診断
 parameters.workload: Pod/NAME など。空なら Namespace 全体
 well.message: ${steps.why.finding.ja}
 other.message: ${steps.why.finding.ja}
+controlled.message: ${steps.why.finding.ja}${steps.control.where.value().ja}
 byHand.message: ${steps.why.finding.ja}ノードを追加するには nodegroup を指定して再実行してください。
 finding.message: >-
   ${steps.why.finding.ja}実行すると ${vars.cause == "quota" ? vars.limits : vars.cause == "nodes" ? params.nodegroup : vars.scalers[0].name}

@@ -3,6 +3,7 @@ given:
   target: { name: prod-a, eks: shop }
   params: { namespace: shop }
   answers:
+    control: {}
     kubernetes.recovery: { gone: true, summary: { en: The error rate has gone from 40 % to 0 %. } }
     why: { causes: [{ kind: quota, object: ResourceQuota/compute, fix: { action: raise-quota, namespace: shop, object: ResourceQuota/compute } }] }
     pods: {}
@@ -75,6 +76,12 @@ cases:
     answers: { why: { causes: [{ kind: autoscaler-at-maximum, object: HorizontalPodAutoscaler/api, fix: { action: set-field, namespace: shop, object: HorizontalPodAutoscaler/api } }] }, events: {}, placed: { error: denied } }
     responders: [{ at: widen, by: hanako, approve: true }, { at: placed, by: taro, choose: undo, reason: the database suffers }]
     expect: { undone: [widen], inputs: { widen: { patch: { spec: { maxReplicas: 8 } } } } }
+  - name: an autoscaler that KEDA would reset is handed over with the place to edit
+    answers:
+      why: { causes: [{ kind: autoscaler-at-maximum, object: HorizontalPodAutoscaler/api, fix: { action: set-field, namespace: shop, object: HorizontalPodAutoscaler/api } }] }
+      events: {}
+      control: { reverts: true, where: { en: "Change it in ScaledObject shop/api." } }
+    expect: { outcome: handed-over, ran: [], message: ScaledObject shop/api }
   - name: where nothing waits nothing is done
     answers: { why: {} }
     expect: { outcome: no-action, ran: [] }

@@ -5,7 +5,8 @@ owner: "@platform-sre"
 summary: >-
   Finds out what keeps the pods of a namespace from running. After approval, it makes the first change that applies, by
   at most 50 %: it raises an exhausted ResourceQuota, adds nodes to the managed node group that you specify, or raises
-  an autoscaler that is at its maximum. The change stays, so commit it to Git too. Taints, affinities, cordoned nodes
+  an autoscaler that is at its maximum. If KEDA, Argo CD or Flux would revert that, it names the place to edit instead.
+  Otherwise the change stays, so commit it to Git too. Taints, affinities, cordoned nodes
   and volumes are reported but need manual work. It deletes no pods and relaxes no disruption budgets.
 symptoms:
   - pod stays Pending
@@ -60,6 +61,17 @@ decide:
   - id: byHand
     when: vars.cause == "nodes" && params.nodegroup == ""
     finish: { outcome: handed-over, message: '${steps.why.finding.en} To add nodes, start again with "nodegroup".' }
+  - id: control
+    when: vars.cause != "nodes"
+    action: kubernetes.controllers
+    with:
+      kind: '${vars.cause == "quota" ? "ResourceQuota" : "HorizontalPodAutoscaler"}'
+      namespace: ${params.namespace}
+      name: '${vars.cause == "quota" ? steps.it.quota : vars.scalers[0].name}'
+      field: '${vars.cause == "quota" ? "/spec/hard" : "/spec/maxReplicas"}'
+  - id: controlled
+    when: steps.control.reverts.orValue(false)
+    finish: { outcome: handed-over, message: "${steps.why.finding.en} ${steps.control.where.value().en}" }
   - id: finding
     when: run.mode == "diagnose"
     finish:

@@ -14,10 +14,13 @@ steps:                                    # one for each kind, since permissions
     action: kubernetes.list
     with: { apiVersion: networking.istio.io/v1beta1, kind: Gateway, namespace: "${params.namespace}", fields: "metadata.name=${vars.name}" }
   - set: { it: "(steps.policy.items.orValue([]) + steps.gateway.items.orValue([]))[?0].orValue({})" }
-  - set: { notes: "vars.it.?metadata.?annotations.orValue({})" }
+  - id: control
+    when: size(vars.it) > 0
+    action: kubernetes.controllers
+    with: { apiVersion: '${params.object.startsWith("Gateway/") ? "networking.istio.io/v1beta1" : "security.istio.io/v1"}',
+            kind: '${params.object.split("/")[0]}', namespace: "${params.namespace}", name: "${vars.name}", field: /spec }
 outputs:
   exists: size(vars.it) > 0
   spec: vars.it.?spec.orValue({})
-  gitOps: >-
-    [vars.it.?metadata.?labels.orValue({}), vars.notes].exists(m, m.exists(key,
-    string(key).matches("^argocd.argoproj.io/(instance|tracking-id)$|toolkit.fluxcd.io/name$")))
+  gitOps: steps.control.reverts.orValue(false)
+  where: steps.control.where

@@ -3,7 +3,7 @@ title: 承認後に AuthorizationPolicy または Gateway を保存済みの spe
 parameters.namespace: Namespace
 parameters.object: 種類と名前
 parameters.saved: spec の JSON
-gitOps.message: ${params.object} は Argo CD か Flux の管理下です。Git で revert してください。
+gitOps.message: ${steps.old.where.value().ja}
 ofThisKind.message: saved は ${params.object} の spec ではありません。spec の中身だけを指定してください。
 covers.message: >-
   ${params.object} には、saved にない ${vars.extra.join("、")} があります。saved が本当にこのオブジェクトのものなら、

@@ -9,7 +9,7 @@ steps:
   - set: { name: 'params.object.split("/")[1]', spec: json(params.saved), gateway: params.object.startsWith("Gateway/") }
   - id: gitOps                            # the tool would revert the change
     when: steps.old.gitOps
-    finish: { outcome: handed-over, message: "Argo CD or Flux manages ${params.object}. Revert it in Git." }
+    finish: { outcome: handed-over, message: "${steps.old.where.value().en}" }
   - id: ofThisKind
     assert: has(vars.spec.servers) == vars.gateway
     message: The saved spec is not that of ${params.object}. Give only what is under "spec".

@@ -2,6 +2,7 @@ test: mesh-access-restore
 given:
   params: { namespace: shop, object: AuthorizationPolicy/api, saved: '{"rules": [{}]}' }
   answers:
+    control: {}
     policies:
       items:
         - { metadata: { name: old, creationTimestamp: "2025-06-01T00:00:00Z" } }
@@ -43,8 +44,8 @@ cases:
     answers: { policy: { items: [{ metadata: { name: api }, spec: { selector: { matchLabels: { app: api } } } }] } }
     expect: { outcome: refused, ran: [], message: "has selector, app, which the saved spec lacks" }
   - name: what Argo CD manages is left to Git
-    answers: { policy: { items: [{ metadata: { labels: { argocd.argoproj.io/instance: shop } } }] } }
-    expect: { outcome: handed-over, ran: [] }
+    answers: { control: { reverts: true, where: { en: "The manifest is in shop.git." } } }
+    expect: { outcome: handed-over, message: shop.git, ran: [] }
   - name: an edited policy gets its saved spec
     responders: [{ at: restore/put, by: hanako, approve: true }, { at: restore/put, by: taro, approve: true }]
     expect: { outcome: done, ran: [restore/setPolicy], inputs: { restore/setPolicy: { manifest: { spec: { rules: [{}] } } } } }

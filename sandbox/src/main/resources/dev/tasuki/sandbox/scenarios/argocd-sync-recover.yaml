@@ -10,12 +10,14 @@ arrange:
       apiVersion: argoproj.io/v1alpha1
       kind: Application
       metadata: { namespace: argocd, name: hung-$ROUND }
-      spec: { source: { repoURL: "https://git.example/shop.git", path: deploy, targetRevision: main } }
+      spec:
+        source: { repoURL: "https://git.example/shop.git", path: deploy, targetRevision: main }
+        syncPolicy: { automated: { selfHeal: true } }
       operation: { initiatedBy: { automated: true }, sync: { revision: 1111111 } }
       status:
         sync: { status: OutOfSync, revision: 7c0ffee }
         health: { status: Progressing }
-        resources: [{ kind: Deployment, name: api, status: OutOfSync }]
+        resources: [{ kind: Deployment, name: api, status: OutOfSync }, { kind: Job, name: migrate, hook: true, requiresPruning: true }]
         operationState: { phase: Running, startedAt: '${now - duration("2h")}', message: waiting for the hook migrate }
 controllers:                              # Argo CD
   - each: /apis/argoproj.io/v1alpha1/namespaces/argocd/applications
@@ -30,5 +32,5 @@ controllers:                              # Argo CD
         health: { status: Healthy }
         operationState: { phase: Succeeded, operation: "${vars.it.operation}", syncResult: { revision: 7c0ffee } }
 alert: { name: ArgoCdAppOutOfSync, labels: { name: hung-$ROUND } }
-finding: [waiting for the hook migrate, sync it to 7c0ffee]
+finding: [waiting for the hook migrate, sync it to 7c0ffee, "No longer in Git: nothing"]
 recovered: [vars.application.status.sync.status == "Synced"]
