@@ -5,6 +5,7 @@ parameters.text: 一時措置の内容と終わらせ方
 parameters.ja: 同じ内容の日本語
 idle.message: 実行すると、措置の終了を待ち、担当者にリマインドします。何も変更しません。
 reminders.title: 担当者にリマインド
+pause.title: ${day} 日目のリマインドまで待つ
 remind.title: ${day} 日目のリマインド
 words:
   "Temporary on {0} since {1}. If it is meant to stay: tasuki abort {2} --leave --reason TEXT": "{0} で {1} から続いている一時措置です。このまま残す場合: tasuki abort {2} --leave --reason TEXT"

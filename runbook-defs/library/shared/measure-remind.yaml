@@ -18,7 +18,9 @@ steps:
     title: Remind the owner
     foreach: { in: [1, 2, 3, 4, 5, 6, 7, 14, 21, 28, 35, 42, 49, 56, 63, 70, 77, 84, 91], as: day }
     steps:
-      - wait: '${day <= 7 ? duration("24h") : duration("168h")}'
+      - id: pause
+        title: Wait for the reminder of day ${day}
+        wait: '${day <= 7 ? duration("24h") : duration("168h")}'
       - id: remind
         title: Reminder of day ${day}
         action: people.notify

@@ -6,6 +6,7 @@ parameters.name: 関数名（ストリームが呼ぶエイリアスを含む）
 parameters.mapping: イベントソースマッピングの UUID
 parameters.bisected: 以前から失敗したバッチを分割していたか
 parameters.region: リージョン。空なら対象のリージョン
+first.title: 最初の確認まで待つ
 inForce.title: 再試行回数が戻されるのを待つ
 inForce.status: まだ再試行 3 回で打ち切っています
 read.message: 措置が終わったかどうかを確認できません（${state.inForce} ${failure.inForce}）。

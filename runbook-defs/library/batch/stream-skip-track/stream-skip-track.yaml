@@ -22,7 +22,7 @@ steps:
         params.name, params.mapping, vars.bisect, params.region == "" ? target.region : params.region))
   - parallel:
       - steps:
-          - wait: 15m
+          - { id: first, title: Wait before the first check, wait: 15m }
           - id: inForce
             title: Wait until the retries are set back
             action: aws.call

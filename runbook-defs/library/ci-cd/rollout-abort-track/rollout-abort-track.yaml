@@ -19,7 +19,7 @@ steps:
         params.namespace, params.rollout))
   - parallel:
       - steps:
-          - wait: 15m
+          - { id: first, title: Wait before the first check, wait: 15m }
           - id: inForce
             title: Wait for the next release
             action: kubernetes.get

@@ -18,7 +18,7 @@ steps:
         params.namespace))
   - parallel:
       - steps:
-          - wait: 15m
+          - { id: first, title: Wait before the first check, wait: 15m }
           - id: inForce
             title: Wait until the quota is deleted
             action: kubernetes.list

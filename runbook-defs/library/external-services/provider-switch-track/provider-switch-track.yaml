@@ -23,7 +23,7 @@ steps:
         params.namespace, params.deployment, params.to, params.configMap, params.key, params.from))
   - parallel:
       - steps:
-          - wait: 15m
+          - { id: first, title: Wait before the first check, wait: 15m }
           - id: inForce
             title: Wait until it is switched back
             action: kubernetes.get

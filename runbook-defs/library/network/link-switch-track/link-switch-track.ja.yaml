@@ -8,6 +8,7 @@ parameters.backup: 引き継いだアタッチメント
 parameters.statics: 静的ルートがあったネットワーク
 parameters.learnts: BGP で学習していたネットワーク
 parameters.region: リージョン。空なら対象のリージョン
+first.title: 最初の確認まで待つ
 inForce.title: ルートが元に戻されるのを待つ
 inForce.status: '予備回線を経由中: ${result.left.join(", ")}'
 read.message: 措置が終わったかどうかを確認できません（${state.inForce} ${failure.inForce}）。

@@ -23,7 +23,7 @@ steps:
         params.routeTable, params.backup, listed(params.learnts, "-"), params.primary, listed(params.statics, "-")))
   - parallel:
       - steps:
-          - wait: 15m
+          - { id: first, title: Wait before the first check, wait: 15m }
           - id: inForce
             title: Wait until the routes are switched back
             action: aws.call

@@ -18,7 +18,7 @@ steps:
         params.node))
   - parallel:
       - steps:
-          - wait: 15m
+          - { id: first, title: Wait before the first check, wait: 15m }
           - id: inForce
             title: Wait until the taint or the node is gone
             action: kubernetes.get

@@ -23,7 +23,7 @@ steps:
         params.name, params.from, params.to, params.before))
   - parallel:
       - steps:
-          - wait: 15m
+          - { id: first, title: Wait before the first check, wait: 15m }
           - id: inForce
             title: Wait until the traffic is moved back
             action: aws.call
