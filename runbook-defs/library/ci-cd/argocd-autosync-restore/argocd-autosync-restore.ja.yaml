@@ -14,6 +14,7 @@ parameters.object: クラスター上で修正したオブジェクト（Deploym
 parameters.fix: Git での修正内容（git.trace が返す JSON）。なければ空
 parameters.every: Git を確認する間隔
 first.title: 一時停止の状態と、Git に障害の原因が残っているかを確認
+first.evidence: 一時停止の状態と、同期で変わる内容
 notPaused.message: ${steps.first.summary.ja}
 finding.message: ${params.application} の自動同期は一時停止中です。${steps.first.summary.ja}
 commit.title: 修正を新しいブランチにコミット

@@ -5,7 +5,7 @@ given:
     { application: shop, revision: 286a068, object: Deployment/api, every: 1h,
       fix: '{"repository":"deploy","base":"main","revert":"286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b","file":"","field":"","from":"","to":""}' }
   answers:
-    autosync-paused: { holds: true }
+    autosync-paused/latest: { spec: { syncPolicy: { automated: { enabled: false } } } }
     first: { state: faulty }
     commit: { subject: Revert "Tune the api" }
     request: { url: "https://git.example.com/acme/deploy/pull/12" }
@@ -70,3 +70,22 @@ cases:
     answers:
       first: { state: "on" }
     expect: { outcome: no-action, ran: [] }
+
+  - name: somebody resumes it while the approval is open
+    params: { fix: "" }
+    answers:
+      resume: { "on": false }
+      autosync-paused/latest:
+        - { spec: { syncPolicy: { automated: { enabled: false } } } }
+        - { spec: { syncPolicy: { automated: { enabled: false } } } }
+        - { spec: { syncPolicy: { automated: {} } } }
+    responders:
+      - { at: rounds.0/round/ask, by: hanako, approve: true }
+    expect: { outcome: no-action, message: is no longer paused }
+
+  - name: an abort leaves the pull request open, since Git still needs the fix
+    answers:
+      git: { error: denied }
+    responders:
+      - { at: rounds.0/round/git, by: taro, choose: abort, reason: we resume it ourselves }
+    expect: { outcome: aborted, ran: [commit, request, rounds.0/round/remind/say], undone: [] }

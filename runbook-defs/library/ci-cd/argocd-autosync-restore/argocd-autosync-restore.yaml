@@ -35,6 +35,7 @@ preflight:
     title: Read the pause, and whether Git still has the fault
     action: argocd.pause-status
     with: { namespace: "${params.namespace}", application: "${params.application}", revision: "${params.revision}", fix: "${vars.fix}" }
+    evidence: The pause, and what a sync would change
   - id: notPaused
     when: steps.first.state in ["on", "gone"]
     finish: { outcome: no-action, message: "${steps.first.summary.en}" }

@@ -16,6 +16,7 @@ parameters.steady: 原因が解消した状態を保つべき時間
 why.title: 原因を診断
 nothing.message: ${steps.why.finding.ja}コミットで修正できる原因は見つかりませんでした。
 trace.title: 原因のコミットと Git での修正方法を特定
+trace.evidence: 原因のコミットと修正の計画
 byHand.message: ${steps.why.finding.ja}${steps.trace.note.ja}
 before.title: ワークロード、Pod、リリース履歴を確認
 finding.message: ${steps.why.finding.ja}実行すると、${vars.fix.repository} の ${vars.fix.base} へのプルリクエストで修正します。${steps.trace.note.ja}

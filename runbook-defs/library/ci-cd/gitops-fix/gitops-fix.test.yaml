@@ -3,8 +3,8 @@ given:
   target: { name: prod-a, region: ap-northeast-1 }
   params: { namespace: shop, workload: Deployment/api, steady: 5s }
   answers:
-    workload-has-cause: { holds: true }
-    memory-fits: { holds: true }
+    workload-has-cause/latest: { causes: [{ kind: release, related: true }] }
+    memory-fits/nodes: { items: [{ ready: true, allocatableMemoryBytes: 8589934592 }] }
     why:
       causes:
         - { kind: release, related: true, object: Deployment/api, managedBy: { tool: argocd, name: shop },
@@ -90,7 +90,7 @@ cases:
       after: { observed: true, release: { revision: 41 } }
       kubernetes.restart: {}
     responders:
-      - { at: form, by: hanako, answer: { value: "7002" } }
+      - { at: form, by: taro, answer: { value: "7002" } }
       - { at: fix, by: hanako, approve: true }
       - { at: restart, by: hanako, approve: true }
     expect: { outcome: done, ran: [commit, request, merge, refresh, restart/deployment], inputs: { commit: { from: "7001", to: "7002" } } }
@@ -99,3 +99,20 @@ cases:
     answers:
       kubernetes.recovery: { remains: true, summary: { en: The error rate is still 40 %. } }
     expect: { outcome: handed-over, message: did not remove the harm }
+
+  - name: a cause that is gone by the time of the approval closes the pull request
+    answers:
+      workload-has-cause/latest: [{ causes: [{ kind: release, related: true }] }, { causes: [{ kind: release, related: true }] }, {}]
+    expect: { outcome: no-action, ran: [commit, request], undone: [request, commit] }
+
+  - name: a limit that fits no node is not merged, and an abort takes the pull request back
+    answers:
+      why:
+        causes:
+          - { kind: memory-limit, related: true, object: Deployment/api, managedBy: { tool: argocd, name: shop },
+              fix: { action: raise-memory, namespace: shop, object: Deployment/api, container: api, after: 768Mi } }
+      memory-fits/nodes: { items: [{ ready: true, allocatableMemoryBytes: 536870912 }] }
+    responders:
+      - { at: fix, by: hanako, approve: true }
+      - { at: fix, by: taro, choose: abort, reason: the guard holds the run }
+    expect: { outcome: aborted, ran: [commit, request], undone: [request, commit] }

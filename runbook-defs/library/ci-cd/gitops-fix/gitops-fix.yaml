@@ -47,6 +47,7 @@ preflight:
     with: { namespace: "${vars.proposed.namespace}", object: "${vars.proposed.object}", action: "${vars.proposed.action}",
             field: "${vars.proposed.field}", container: "${vars.proposed.container}", toRevision: "${vars.proposed.toRevision}",
             value: "${vars.proposed.after}", argoNamespace: "${params.argoNamespace}" }
+    evidence: The faulty commit and the planned fix
 
 decide:
   - id: byHand

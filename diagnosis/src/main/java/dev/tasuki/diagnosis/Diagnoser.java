@@ -31,9 +31,12 @@ import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +54,9 @@ public final class Diagnoser {
   private final Harm harm;
   private final List<Leads.Seen> leads;
 
+  /** Of the first related cause that Argo CD or Flux deploys. */
+  private final Map<Suspect, FaultOrigin> origins = new IdentityHashMap<>();
+
   private Diagnoser(Snapshot snapshot) {
     situation = new Situation(snapshot);
     cluster = situation.cluster();
@@ -65,6 +71,32 @@ public final class Diagnoser {
 
   public static Diagnose.Output of(Snapshot snapshot) {
     return new Diagnoser(snapshot).output();
+  }
+
+  /** The same, with the origin of one fix that Argo CD or Flux would revert. */
+  public static Diagnose.Output of(Snapshot snapshot, Function<Fix, FaultOrigin> tracing) {
+    Diagnoser diagnoser = new Diagnoser(snapshot);
+    diagnoser.causes.stream()
+        .filter(
+            cause ->
+                cause.depth >= 0 && diagnoser.manager(cause.suspect).tool().matches("argocd|flux"))
+        .findFirst()
+        .ifPresent(
+            cause ->
+                diagnoser.origins.put(
+                    cause.suspect, tracing.apply(cause.suspect.proposal().typed(Text.EMPTY))));
+    return diagnoser.output();
+  }
+
+  private FaultOrigin origin(Suspect suspect) {
+    return origins.getOrDefault(suspect, FaultOrigin.UNKNOWN);
+  }
+
+  private List<Text> evidence(Suspect suspect) {
+    Text commit = origin(suspect).commit();
+    return Stream.concat(
+            commit.isEmpty() ? Stream.empty() : Stream.of(commit), suspect.evidence().stream())
+        .toList();
   }
 
   private Diagnose.Output output() {
@@ -164,7 +196,7 @@ public final class Diagnoser {
         suspect.container(),
         ranked.depth >= 0,
         Bilingual.of(suspect.summary()),
-        worded(Stream.concat(revert(suspect).stream(), suspect.evidence().stream()).toList()),
+        worded(Stream.concat(revert(suspect).stream(), evidence(suspect).stream()).toList()),
         worded(suspect.rivals()),
         worded(ranked.symptoms),
         suspect.proposal().typed(fix(suspect)),
@@ -204,6 +236,9 @@ public final class Diagnoser {
   }
 
   private Text fix(Suspect suspect) {
+    if (!origin(suspect).fix().isEmpty()) {
+      return origin(suspect).fix();
+    }
     ManagedBy by = manager(suspect);
     boolean lasting =
         EnumSet.of(Fix.Action.RESTART, Fix.Action.RERUN, Fix.Action.MANUAL)
@@ -265,7 +300,7 @@ public final class Diagnoser {
     parts.add(suspect.summary());
     revert(suspect).ifPresent(parts::add);
     parts.addAll(
-        suspect.evidence().stream()
+        evidence(suspect).stream()
             .filter(one -> !one.equals(harm.text()))
             .limit(first ? 4 : 2)
             .toList());

@@ -9,14 +9,17 @@ import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.Diagnoser;
+import dev.tasuki.diagnosis.FaultOrigin;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.InstantSource;
+import java.util.function.Function;
 
 /** Gathers a snapshot and applies the rules to it. */
 public record DiagnoseHandler(
@@ -33,13 +36,12 @@ public record DiagnoseHandler(
     Snapshot snapshot =
         new Gatherer(client, clock, MetricSources.configured(monitoring, attempt, client))
             .gather(input);
-    return FindingOrigins.add(
-        judge(snapshot, attempt.readAttempt()),
-        new Tracer(client, repositories, attempt.call().target(), clock));
+    Tracer tracer = new Tracer(client, repositories, attempt.call().target(), clock);
+    return judge(snapshot, attempt.readAttempt(), new FindingOrigins(tracer)::of);
   }
 
-  static Diagnose.Output judge(Snapshot snapshot, int attempt) {
-    Diagnose.Output found = Diagnoser.of(snapshot);
+  static Diagnose.Output judge(Snapshot snapshot, int attempt, Function<Fix, FaultOrigin> origins) {
+    Diagnose.Output found = Diagnoser.of(snapshot, origins);
     if (found.causes().isEmpty() && attempt < MOST_ATTEMPTS) {
       failOnTimeout(snapshot);
     }

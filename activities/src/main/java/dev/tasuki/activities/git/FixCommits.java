@@ -32,6 +32,12 @@ public final class FixCommits {
     return OutsideText.line(Masks.over(commit.getShortMessage()), 100);
   }
 
+  /** Its message without the subject. */
+  public static String details(RevCommit commit) {
+    String[] parts = commit.getFullMessage().split("\n\n", 2);
+    return parts.length == 2 ? OutsideText.lines(parts[1].strip(), 4_000) : "";
+  }
+
   private static String mark(RunReference run) {
     return run.workflowId() + " " + run.firstRunId();
   }

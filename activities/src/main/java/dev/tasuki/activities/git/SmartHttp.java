@@ -68,7 +68,7 @@ final class SmartHttp {
           });
       return transport;
     } catch (URISyntaxException e) {
-      throw new IOException("the address of the repository is invalid", e);
+      throw new IOException(e);
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
+import dev.tasuki.diagnosis.FaultOrigin;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.json.Json;
@@ -22,22 +23,29 @@ final class DiagnoseHandlerTest {
   @Test
   void noCauseAfterATimeoutIsTriedAgainAndReportedAtTheThirdAttempt() throws IOException {
     Snapshot snapshot = lacking("cordoned.healthy", Unread.Why.SLOW);
-    assertThatThrownBy(() -> DiagnoseHandler.judge(snapshot, 2))
+    assertThatThrownBy(() -> DiagnoseHandler.judge(snapshot, 2, _ -> FaultOrigin.UNKNOWN))
         .hasFieldOrPropertyWithValue("error", RunbookError.TARGET_TRANSIENT)
         .hasMessageContaining("shop/Role")
         .hasMessageContaining("timed out");
-    assertThat(Json.write(DiagnoseHandler.judge(snapshot, 3))).contains("shop/Role");
+    assertThat(Json.write(DiagnoseHandler.judge(snapshot, 3, _ -> FaultOrigin.UNKNOWN)))
+        .contains("shop/Role");
   }
 
   @Test
   void aCauseThatWasFoundDoesNotWaitForAnotherAttempt() throws IOException {
-    assertThat(DiagnoseHandler.judge(lacking("cordoned.broken", Unread.Why.SLOW), 1).causes())
+    assertThat(
+            DiagnoseHandler.judge(
+                    lacking("cordoned.broken", Unread.Why.SLOW), 1, _ -> FaultOrigin.UNKNOWN)
+                .causes())
         .isNotEmpty();
   }
 
   @Test
   void aDeniedReadIsNotTriedAgain() throws IOException {
-    assertThat(DiagnoseHandler.judge(lacking("cordoned.healthy", Unread.Why.DENIED), 1).causes())
+    assertThat(
+            DiagnoseHandler.judge(
+                    lacking("cordoned.healthy", Unread.Why.DENIED), 1, _ -> FaultOrigin.UNKNOWN)
+                .causes())
         .isEmpty();
   }
 

@@ -8,6 +8,7 @@ import dev.tasuki.incidents.drill.Inject;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.definition.GuardUse;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Trigger;
@@ -90,7 +91,7 @@ final class ShippedCasesTest {
   void eachGuardAndPremiseStopsAnApprovedRunByWhatItReads(RunbookTest test) {
     // The runbooks of incidents ask for no approval.
     boolean leads = runbook(test).definition().category().equals("incident");
-    for (String guard : runbook(test).pin().guards().keySet()) {
+    for (String guard : ownGuards(runbook(test).definition())) {
       assertThat(
               names(
                   test,
@@ -129,6 +130,22 @@ final class ShippedCasesTest {
                 .takeWhile(step -> step.cover().gate().isEmpty())
                 .anyMatch(step -> step instanceof Step.Action read && read.evidence().isPresent()))
         .isTrue();
+  }
+
+  /** Those of a child runbook are checked by its own tests. */
+  private static List<String> ownGuards(RunbookDefinition runbook) {
+    Stream<Step> steps =
+        runbook.body().stream()
+            .flatMap(phase -> phase.steps().stream())
+            .flatMap(ShippedCasesTest::andInside);
+    return Stream.of(
+            runbook.premise().stream(),
+            runbook.cover().guards().stream(),
+            steps.flatMap(step -> step.cover().guards().stream()))
+        .flatMap(uses -> uses)
+        .map(GuardUse::guard)
+        .distinct()
+        .toList();
   }
 
   /** Whether the case answers the guard otherwise than the first case that fixes. */

@@ -29,8 +29,12 @@ interface Forge {
   /** What the server's rules still ask for; none if it may be merged. */
   List<Text> awaited(PullRequest request);
 
-  /** The server refuses unless this is the head. */
-  void merge(PullRequest request, String head, Attempt attempt);
+  /**
+   * The server refuses unless this is the head.
+   *
+   * @param details of the head's message, which a squash would otherwise lose
+   */
+  void merge(PullRequest request, String head, String details, Attempt attempt);
 
   /** The address of the one that brought a commit. */
   Optional<String> thatBrought(String commit);

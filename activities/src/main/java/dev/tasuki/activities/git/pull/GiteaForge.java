@@ -1,5 +1,6 @@
 package dev.tasuki.activities.git.pull;
 
+import com.google.common.collect.ImmutableMap;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemRequest;
@@ -19,6 +20,20 @@ import java.util.regex.Pattern;
  */
 record GiteaForge(SystemClient client, String project) implements Forge {
   private static final int PAGE = 50;
+
+  /** The ways to merge, in the order of preference, with the settings that allow them. */
+  private static final Map<String, String> STYLES =
+      ImmutableMap.of(
+          "merge",
+          "/allow_merge_commits",
+          "squash",
+          "/allow_squash_merge",
+          "rebase",
+          "/allow_rebase",
+          "rebase-merge",
+          "/allow_rebase_explicit",
+          "fast-forward-only",
+          "/allow_fast_forward_only_merge");
 
   @Override
   public Optional<PullRequest> find(String base, String branch) {
@@ -104,12 +119,26 @@ record GiteaForge(SystemClient client, String project) implements Forge {
   }
 
   @Override
-  public void merge(PullRequest request, String head, Attempt attempt) {
-    String style = request("GET", "").read().line("/default_merge_style", 20);
+  public void merge(PullRequest request, String head, String details, Attempt attempt) {
+    String style = style(request("GET", "").read());
     var _ =
         request("POST", "/pulls/{}/merge", request.number())
-            .json(Map.of("Do", style.isEmpty() ? "merge" : style, "head_commit_id", head))
+            .json(Map.of("Do", style, "head_commit_id", head, "MergeMessageField", details))
             .change(attempt);
+  }
+
+  /** The repository's default, unless that is no longer allowed. */
+  private static String style(SystemAnswer settings) {
+    String usual = settings.line("/default_merge_style", 20);
+    List<String> allowed =
+        STYLES.entrySet().stream()
+            .filter(style -> isOn(settings, style.getValue()))
+            .map(Map.Entry::getKey)
+            .toList();
+    if (allowed.contains(usual)) {
+      return usual;
+    }
+    return allowed.isEmpty() ? "merge" : allowed.getFirst();
   }
 
   @Override

@@ -66,7 +66,7 @@ record GithubForge(GithubRepository repository) implements Forge {
   }
 
   @Override
-  public void merge(PullRequest request, String head, Attempt attempt) {
+  public void merge(PullRequest request, String head, String details, Attempt attempt) {
     SystemAnswer settings = repository.request("GET", "").read();
     // Squashing also suits a branch that requires a linear history or signed commits.
     String method =
@@ -76,7 +76,7 @@ record GithubForge(GithubRepository repository) implements Forge {
     var _ =
         repository
             .request("PUT", "/pulls/{}/merge", request.number())
-            .json(Map.of("sha", head, "merge_method", method))
+            .json(Map.of("sha", head, "merge_method", method, "commit_message", details))
             .change(attempt);
   }
 

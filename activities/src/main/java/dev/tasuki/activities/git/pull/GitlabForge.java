@@ -58,7 +58,7 @@ record GitlabForge(SystemClient client, String project) implements Forge {
   public List<Text> awaited(PullRequest request) {
     String status = request.answer().line("/detailed_merge_status", 40);
     return switch (status) {
-      case "mergeable" -> List.of();
+      case "mergeable" -> mayMerge(request) ? List.of() : List.of(Text.of("git.awaits-merger"));
       case "not_approved", "requested_changes" -> List.of(Text.of("git.awaits-review"));
       case "ci_must_pass", "ci_still_running", "status_checks_must_pass" ->
           List.of(Text.of("git.awaits-pipeline"));
@@ -70,11 +70,19 @@ record GitlabForge(SystemClient client, String project) implements Forge {
     };
   }
 
+  /** By default a Developer may push branches, and only a Maintainer may merge. */
+  private static boolean mayMerge(PullRequest request) {
+    return !request.answer().line("/user/can_merge", 5).equals("false");
+  }
+
   @Override
-  public void merge(PullRequest request, String head, Attempt attempt) {
+  public void merge(PullRequest request, String head, String details, Attempt attempt) {
+    boolean squash =
+        request("GET", "").read().line("/squash_option", 20).matches("always|default_on");
+    String message = request.answer().line("/title", 255) + "\n\n" + details;
     var _ =
         request("PUT", "/merge_requests/" + request.number() + "/merge")
-            .json(Map.of("sha", head))
+            .json(Map.of("sha", head, "squash", squash, "squash_commit_message", message))
             .change(attempt);
   }
 

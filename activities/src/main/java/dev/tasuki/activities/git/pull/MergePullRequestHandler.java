@@ -1,5 +1,6 @@
 package dev.tasuki.activities.git.pull;
 
+import dev.tasuki.activities.git.FixCommits;
 import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activities.git.RemoteRepository;
 import dev.tasuki.activities.git.ShortHash;
@@ -56,18 +57,20 @@ public record MergePullRequestHandler(GitRepositories repositories)
             state.head(),
             GitContracts.DIFFERENCE,
             difference.digest());
-    return Prepared.change(
-        facts, effects, () -> merge(Forge.of(repository), state, input, attempt));
+    return Prepared.change(facts, effects, () -> merge(repository, state, input, attempt));
   }
 
   private static MergePullRequest.Output merge(
-      Forge forge, MergeState state, GitContracts.Branches input, Attempt attempt) {
+      RemoteRepository repository, MergeState state, GitContracts.Branches input, Attempt attempt) {
     if (state.standing() == MergeState.Standing.WAITING) {
       throw new RunbookException(RunbookError.TARGET_TRANSIENT, state.summary());
     }
+    Forge forge = Forge.of(repository);
+    String details =
+        repository.work(copy -> copy.commit(state.head()).map(FixCommits::details).orElse(""));
     attempt.sending();
     try {
-      forge.merge(state.request(), state.head(), attempt);
+      forge.merge(state.request(), state.head(), details, attempt);
     } catch (SystemFailure e) {
       // If a branch has just moved, the next attempt compares it with what was approved.
       if (e.is(RunbookError.TARGET_CONFLICT)

@@ -23,14 +23,4 @@ public record Bilingual(
         ShortText.of(line.english(), MOST),
         ShortText.of(line.in(Locale.JAPANESE).replace("。 ", "。"), MOST));
   }
-
-  /** With more sentences, which are kept whole if the two are too long together. */
-  public Bilingual followedBy(Bilingual more) {
-    return new Bilingual(joined(en, " " + more.en), joined(ja, more.ja));
-  }
-
-  private static String joined(String first, String second) {
-    String end = ShortText.of(second, MOST / 2);
-    return ShortText.of(first, MOST - end.length()) + end;
-  }
 }

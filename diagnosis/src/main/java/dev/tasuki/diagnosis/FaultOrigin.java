@@ -1,0 +1,13 @@
+package dev.tasuki.diagnosis;
+
+import dev.tasuki.values.message.Text;
+
+/**
+ * What the history of a deployment says about a cause. A snapshot does not hold it.
+ *
+ * @param commit the commit or sync that brought the fault; empty if none is to blame
+ * @param fix the fix in Git, which takes the place of the proposed one in the text; empty for none
+ */
+public record FaultOrigin(Text commit, Text fix) {
+  public static final FaultOrigin UNKNOWN = new FaultOrigin(Text.EMPTY, Text.EMPTY);
+}
