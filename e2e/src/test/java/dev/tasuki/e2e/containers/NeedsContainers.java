@@ -27,7 +27,7 @@ public final class NeedsContainers implements ExecutionCondition {
   static final Path HOME =
       Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
 
-  static final ToolsCache TOOLS =
+  public static final ToolsCache TOOLS =
       new ToolsCache(HOME, System.getenv(), System.out::println, Locale.ENGLISH);
 
   private static final Supplier<Optional<String>> SKIPPED =

@@ -1,0 +1,16 @@
+# What Argo CD's controllers need in order to start.
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: argocd-cm, labels: { app.kubernetes.io/part-of: argocd } }
+---
+apiVersion: v1
+kind: Secret
+metadata: { name: argocd-secret, labels: { app.kubernetes.io/part-of: argocd } }
+stringData: { server.secretkey: only-for-tests }
+---
+apiVersion: argoproj.io/v1alpha1
+kind: AppProject
+metadata: { name: default }
+spec:
+  sourceRepos: ["*"]
+  destinations: [{ server: "https://kubernetes.default.svc", namespace: "*" }]
