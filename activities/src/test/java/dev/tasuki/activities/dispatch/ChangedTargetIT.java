@@ -161,6 +161,8 @@ class ChangedTargetIT {
             contract ->
                 SystemHandlers.on(MonitoringApis.NONE, SdkCalls.NONE).stream()
                     .noneMatch(handler -> handler.contract().name().equals(contract.name())))
+        // GitActionsIT changes each of their facts, on the fakes of the sandbox and on Gitea.
+        .filter(contract -> !contract.name().startsWith("git."))
         // InterruptedAwsActionsIT has a row for each of these, and changes each of its facts.
         .filter(
             contract ->

@@ -38,7 +38,7 @@ public final class CommitStore {
   private final Repository git = new InMemoryRepository(new DfsRepositoryDescription("fake"));
 
   /** What a commit says of itself. */
-  public record Commit(String id, String author, String subject, List<String> parents) {}
+  public record Commit(String id, String author, String message, List<String> parents) {}
 
   CommitStore(String defaultBranch) {
     unchecked(() -> git.updateRef(Constants.HEAD).link(Constants.R_HEADS + defaultBranch));
@@ -94,7 +94,7 @@ public final class CommitStore {
                   new Commit(
                       each.name(),
                       each.getAuthorIdent().getName(),
-                      each.getShortMessage(),
+                      each.getFullMessage(),
                       Stream.of(each.getParents()).map(RevCommit::name).toList()));
             }
           }

@@ -114,7 +114,7 @@ public final class FakeGitServer implements AutoCloseable {
     HostedProject project =
         named(call, "\\w+ /" + PROJECT + "(?:\\.git)?/(?:info/refs|git-\\w+-pack)");
     synchronized (project) {
-      return new SmartHttp(project, call).answer();
+      return new HostedGit(project, call).answer();
     }
   }
 

@@ -82,6 +82,8 @@ final class FakeGithubPulls {
         project.allows(Method.SQUASH),
         "allow_rebase_merge",
         project.allows(Method.REBASE),
+        "squash_merge_commit_message",
+        "BLANK",
         "delete_branch_on_merge",
         project.deletesMergedBranches());
   }
@@ -159,7 +161,11 @@ final class FakeGithubPulls {
           case SQUASH -> "Squash merges are not allowed on this repository.";
           case REBASE -> "Rebase merges are not allowed on this repository.";
         });
-    String commit = project.merge(request.number, FakeGitServer.USER, method);
+    String message =
+        fields.path("commit_title").asText(request.numberedTitle())
+            + "\n\n"
+            + fields.path("commit_message").asText();
+    String commit = project.merge(request.number, FakeGitServer.USER, method, message);
     call.effect("merge", project, request);
     return Response.json(
         200, Map.of("sha", commit, "merged", true, "message", "Pull Request successfully merged"));
@@ -210,7 +216,7 @@ final class FakeGithubPulls {
         || project.obstacles(request).contains(Obstacle.CONFLICT)) {
       return Optional.empty();
     }
-    return Optional.of(project.mergeCommit(request, "GitHub", Method.MERGE));
+    return Optional.of(project.mergeCommit(request, "GitHub", Method.MERGE, ""));
   }
 
   private ObjectNode shown(HostedPullRequest request) {
@@ -226,14 +232,14 @@ final class FakeGithubPulls {
         .put("mergeable_state", mergeability(request, obstacles));
   }
 
-  private static String mergeability(HostedPullRequest request, Set<Obstacle> obstacles) {
+  private String mergeability(HostedPullRequest request, Set<Obstacle> obstacles) {
     if (obstacles.contains(Obstacle.CONFLICT)) {
       return "dirty";
     }
     if (obstacles.contains(Obstacle.DRAFT)) {
       return "draft";
     }
-    if (!obstacles.isEmpty()) {
+    if (!obstacles.isEmpty() || project.restrictsMerging(request)) {
       return "blocked";
     }
     return request.check == HostedPullRequest.Check.FAILED ? "unstable" : "clean";

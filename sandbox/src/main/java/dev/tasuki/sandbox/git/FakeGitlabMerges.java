@@ -149,6 +149,7 @@ final class FakeGitlabMerges {
   }
 
   private HostedPullRequest merge(HostedPullRequest request, JsonNode fields) {
+    check(!project.restrictsMerging(request), 401, "401 Unauthorized");
     project.examine(request);
     check(mergeability(request).equals("mergeable"), 405, "405 Method Not Allowed");
     check(
@@ -158,7 +159,12 @@ final class FakeGitlabMerges {
     boolean squash = fields.path("squash").asBoolean() && project.allows(Method.SQUASH);
     check(squash || !squashOption().equals("always"), 422, "Branch cannot be merged");
     Method unsquashed = onlyFastForwards() ? Method.REBASE : Method.MERGE;
-    var _ = project.merge(request.number, FakeGitServer.USER, squash ? Method.SQUASH : unsquashed);
+    var _ =
+        project.merge(
+            request.number,
+            FakeGitServer.USER,
+            squash ? Method.SQUASH : unsquashed,
+            fields.path("squash_commit_message").asText(request.title));
     if (fields.path("should_remove_source_branch").asBoolean()) {
       project.commits().delete(request.branch);
     }
@@ -191,6 +197,7 @@ final class FakeGitlabMerges {
             .put("merge_commit_sha", commitBy(Method.MERGE, request).orElse(null))
             .put("squash_commit_sha", commitBy(Method.SQUASH, request).orElse(null));
     shown.putObject("author").put("username", request.author);
+    shown.putObject("user").put("can_merge", !project.restrictsMerging(request));
     shown.putNull("merge_user");
     request.merge.ifPresent(merge -> shown.putObject("merge_user").put("username", merge.by()));
     return shown;

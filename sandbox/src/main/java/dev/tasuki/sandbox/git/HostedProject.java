@@ -43,6 +43,7 @@ public final class HostedProject {
   private final List<HostedPullRequest> requests = new ArrayList<>();
   private Set<Method> methods = EnumSet.allOf(Method.class);
   private boolean guarded;
+  private boolean restricted;
   private int reviews;
   private boolean needsCheck;
   private boolean deletesMergedBranches;
@@ -92,6 +93,12 @@ public final class HostedProject {
     methods = EnumSet.of(method);
   }
 
+  /** From now on the token's user is not among those who may merge into main. */
+  public synchronized void restrictMerging() {
+    guarded = true;
+    restricted = true;
+  }
+
   public synchronized void deleteMergedBranches() {
     deletesMergedBranches = true;
   }
@@ -127,8 +134,14 @@ public final class HostedProject {
 
   /** Merges whatever the rules say, and returns the new commit of the target branch. */
   public synchronized String merge(int number, String by, Method method) {
+    return merge(number, by, method, "");
+  }
+
+  /** The same, where a squash has a message of its own unless that is empty. */
+  String merge(int number, String by, Method method, String squashed) {
     HostedPullRequest request = numbered(number);
-    String commit = mergeCommit(request, by, method);
+    String commit =
+        mergeCommit(request, by, method, squashed.isEmpty() ? request.numberedTitle() : squashed);
     commits.point(Constants.R_HEADS + request.base, commit);
     request.state = State.MERGED;
     request.merge = Optional.of(new HostedPullRequest.Merge(commit, by, method, Instant.now()));
@@ -140,7 +153,7 @@ public final class HostedProject {
   }
 
   /** The commit that a merge would give. A rebase of several commits gives only one. */
-  String mergeCommit(HostedPullRequest request, String by, Method method) {
+  String mergeCommit(HostedPullRequest request, String by, Method method, String squashed) {
     String base = tipOfBase(request);
     ObjectId tree = commits.merged(base, request.head).orElseThrow();
     CommitStore.Commit head = commits.history(request.head).getFirst();
@@ -152,15 +165,10 @@ public final class HostedProject {
               by,
               "Merge pull request #%d from %s%n%n%s"
                   .formatted(request.number, request.branch, request.title));
-      case SQUASH ->
-          commits.write(
-              tree,
-              List.of(base),
-              request.author,
-              "%s (#%d)".formatted(request.title, request.number));
+      case SQUASH -> commits.write(tree, List.of(base), request.author, squashed);
       case REBASE ->
           isBehind(request)
-              ? commits.write(tree, List.of(base), head.author(), head.subject())
+              ? commits.write(tree, List.of(base), head.author(), head.message().strip())
               : request.head;
     };
   }
@@ -241,6 +249,10 @@ public final class HostedProject {
 
   boolean protects(String branch) {
     return guarded && branch.equals(MAIN);
+  }
+
+  boolean restrictsMerging(HostedPullRequest request) {
+    return restricted && protects(request.base);
   }
 
   boolean allows(Method method) {

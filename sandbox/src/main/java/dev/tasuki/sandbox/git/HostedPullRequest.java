@@ -83,6 +83,10 @@ public final class HostedPullRequest {
     return merge;
   }
 
+  String numberedTitle() {
+    return "%s (#%d)".formatted(title, number);
+  }
+
   boolean isOpen() {
     return state == State.OPEN;
   }

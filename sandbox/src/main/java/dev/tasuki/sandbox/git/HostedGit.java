@@ -16,14 +16,14 @@ import org.eclipse.jgit.transport.RefAdvertiser;
 import org.eclipse.jgit.transport.UploadPack;
 
 /** Git's smart HTTP protocol, by which clients fetch from a project and push to it. */
-final class SmartHttp {
+final class HostedGit {
   private static final String FETCH = "git-upload-pack";
   private static final String PUSH = "git-receive-pack";
 
   private final HostedProject project;
   private final ForgeCall call;
 
-  SmartHttp(HostedProject project, ForgeCall call) {
+  HostedGit(HostedProject project, ForgeCall call) {
     this.project = project;
     this.call = call;
   }
