@@ -52,7 +52,7 @@ preflight:
 decide:
   - id: byHand
     when: steps.trace.way != "git"
-    finish: { outcome: handed-over, message: "${steps.why.finding.en} ${steps.trace.note.en}" }
+    finish: { outcome: handed-over, message: "${vars.cause.summary.en} ${steps.trace.origin.en} ${steps.trace.note.en}" }
   - set:
       fix: steps.trace.fix
       deployer: steps.trace.deployer
@@ -71,7 +71,7 @@ decide:
     with: { images: "${steps.before.images.orValue([])}", forwardOnly: "${steps.before.forwardOnly.orValue(false)}" }
   - id: finding
     when: run.mode == "diagnose"
-    finish: { outcome: done, message: "${steps.why.finding.en} This run would fix it by a pull request to ${vars.fix.base} of ${vars.fix.repository}. ${steps.trace.note.en}" }
+    finish: { outcome: done, message: "${vars.cause.summary.en} ${steps.trace.origin.en} This run would fix it by a pull request to ${vars.fix.base} of ${vars.fix.repository}. ${steps.trace.note.en}" }
 
 act:
   - id: form

@@ -25,7 +25,7 @@ well.message: ${vars.name} のロールアウトは完了しました。
 parameters.urgent: Argo CD 管理下で、Git を待たずに自動同期を止めて切り戻す
 trace.title: 原因のコミットと、切り戻しを元に戻すコントローラーを確認
 inGit.message: '${steps.why.finding.ja}${params.urgent ? "一時停止は維持されないため、Git で修正する必要があります。" : ""}'
-elsewhere.message: ${vars.name} をクラスター上で切り戻しても維持されません。${steps.why.finding.ja}${vars.note.ja}
+elsewhere.message: ${vars.name} をクラスター上で切り戻しても維持されません。${vars.note.ja}${steps.why.finding.ja}
 known.message: >-
   ${vars.name}
   の戻し先を決められません。リビジョンが残っていないか一度も稼働していない、直前の変更が切り戻しか同期の失敗である、または障害を持ち込んだ同期が不明です。
@@ -33,7 +33,7 @@ known.message: >-
 old.message: ${vars.name} の最後のリリースは ${vars.at} で、原因とは考えにくいです。Pod を確認してください。
 settle.title: 正常になるまで待機（StatefulSet を止めている Pod は承認後に削除）
 rolledBack.message: >-
-  ${vars.name} の Pod はリリース ${vars.to} で正常です。${steps.harm.summary.ja}${vars.left.ja}
+  ${vars.name} の Pod は${vars.byArgo ? "履歴 ID" : "リリース"} ${vars.to} で正常です。${steps.harm.summary.ja}${vars.left.ja}
 back.title: ワークロードを切り戻し
 unchecked.message: ${vars.name} はリリース ${vars.to} で動いていますが、バーンレートは未確認です。手作業で確認し、次の同期より前に Git で revert してください。
 why.title: 原因を診断

@@ -107,7 +107,7 @@ decide:
                       workload: '${params.workload.startsWith("Application/") ? "" : vars.name}' } }
   - id: elsewhere
     when: 'vars.way == "corrected" && vars.blamed || (vars.byArgo ? !steps.trace.deployer.pauseHolds.orValue(false) : vars.way != "direct")'
-    finish: { outcome: handed-over, message: "A rollback of ${vars.name} in the cluster would not stay. ${steps.why.finding.en} ${vars.note.en}" }
+    finish: { outcome: handed-over, message: "A rollback of ${vars.name} in the cluster would not stay. ${vars.note.en} ${steps.why.finding.en}" }
   - id: known
     assert: >-
       vars.byArgo ? vars.to >= 0 && vars.named == params.argoId.hasValue() : vars.to > 0 && !params.argoId.hasValue()
@@ -176,4 +176,4 @@ verify:
       outcome: done
       verified: ${steps.harm.gone}
       message: >-
-        The pods of ${vars.name} are healthy on release ${vars.to}. ${steps.harm.summary.en} ${vars.left.en}
+        The pods of ${vars.name} are healthy on ${vars.byArgo ? "the release of history entry" : "release"} ${vars.to}. ${steps.harm.summary.en} ${vars.left.en}

@@ -42,7 +42,7 @@ byHand.message: >-
 parameters.urgent: Argo CD 管理下で、Git を待たずに自動同期を止めて上限を引き上げる
 trace.title: 新しい上限を元に戻すコントローラーを確認
 inGit.message: '${steps.why.finding.ja}${params.urgent ? "一時停止は維持されないため、Git で修正する必要があります。" : ""}'
-elsewhere.message: ${steps.why.finding.ja}${vars.note.ja}
+elsewhere.message: ${vars.cause.summary.ja}${vars.cause.fix.text.ja}${vars.note.ja}
 finding.message: >-
   ${steps.why.finding.ja}この Pod の使用量の p99 は ${listed(steps.usual.mi.orValue(""), "未計測")} です。${vars.cause.fix.after == string(vars.newMi) + "Mi"
   ? "" : "実行すると上限を " + string(vars.newMi) + "Mi に上げます。"}

@@ -33,12 +33,12 @@ fixed.message: >-
   ${steps.harm.gone ? "修正済み:" : "変更対象:"} ${vars.fixes.map(c, c.fix.object).join(", ")}。${steps.harm.summary.ja}デプロイ元にも同じ変更を反映してください。
 around.title: 周辺の状況を確認
 elsewhere.title: 最初の原因を、適したランブックとともに引き継ぐ
-release.message: ${vars.found.ja}${vars.note.ja}
-memory.message: ${vars.found.ja}${vars.note.ja}
+release.message: ${vars.said.ja}
+memory.message: ${vars.said.ja}
 trace.title: 原因のコミットと、修正が維持される方法を確認
 inGit.message: ${vars.found.ja}
-sync.message: ${vars.found.ja}${vars.note.ja}
-unsynced.message: ${vars.found.ja}${vars.note.ja}
+sync.message: ${vars.said.ja}
+unsynced.message: ${vars.said.ja}
 node.message: ${vars.found.ja}
 webhook.message: ${vars.found.ja}
 policy.message: ${vars.found.ja}
@@ -47,7 +47,7 @@ slowNode.message: ${vars.found.ja}
 neighbour.message: ${vars.found.ja}
 volume.message: ${vars.found.ja}
 last.title: ほかに残っている問題を確認
-byHand.message: ${vars.found.ja}${vars.note.ja}
+byHand.message: ${vars.said.ja}
 before.title: 診断結果を証跡として保全
 nodes.title: ノードへの Pod の配置を許可
 fields.title: フィールドを設定

@@ -126,7 +126,9 @@ decide:
         on-failure: continue
       - set:
           way: 'steps.trace.way.orValue(vars.tool == "argocd" ? "pause" : "manual")'
-          note: translated(steps.trace.note.optMap(n, " " + n.en).orValue(""))
+          said: >-                        # the whole finding would leave no room for the place to edit
+            translated(steps.trace.note.optMap(n, n.en).orValue("") == "" ? vars.found.en
+            : fill("{0} {1} {2}", vars.related[0].summary.en, steps.trace.value().origin.en, steps.trace.value().note.en))
           argoIn: listed(steps.trace.deployer.namespace.orValue(""), "argocd")
       - id: inGit
         when: vars.way == "git" && vars.object.split("/")[0] != "Role" && vars.home != "kube-system"
@@ -134,19 +136,19 @@ decide:
                   with: { namespace: "${params.namespace}", workload: "${params.workload}", only: "${vars.object}" } }
       - id: release
         when: vars.action == "roll-back" && vars.way in ["pause", "direct"]
-        finish: { outcome: handed-over, message: "${vars.found.en}${vars.note.en}", next: release-rollback,
+        finish: { outcome: handed-over, message: "${vars.said.en}", next: release-rollback,
                   with: { namespace: "${vars.home}", workload: "${vars.object}" } }
       - id: memory
         when: vars.action == "raise-memory" && vars.way in ["pause", "direct"]
-        finish: { outcome: handed-over, message: "${vars.found.en}${vars.note.en}", next: pod-oom-eviction-recover,
+        finish: { outcome: handed-over, message: "${vars.said.en}", next: pod-oom-eviction-recover,
                   with: { namespace: "${vars.home}", workload: "${vars.object}" } }
       - id: sync
         when: vars.action == "set-field" && vars.way == "pause" && steps.trace.deployer.goodSync.orValue(-1) >= 0
-        finish: { outcome: handed-over, message: "${vars.found.en}${vars.note.en}", next: release-rollback,
+        finish: { outcome: handed-over, message: "${vars.said.en}", next: release-rollback,
                   with: { namespace: "${vars.home}", workload: "Application/${vars.related[0].managedBy.name}", argoNamespace: "${vars.argoIn}" } }
       - id: unsynced
         when: vars.way == "corrected" && vars.tool == "argocd"
-        finish: { outcome: handed-over, message: "${vars.found.en}${vars.note.en}", next: argocd-sync-recover,
+        finish: { outcome: handed-over, message: "${vars.said.en}", next: argocd-sync-recover,
                   with: { application: "${vars.related[0].managedBy.name}", namespace: "${vars.argoIn}" } }
       - id: node
         when: vars.kind == "node-down" && vars.object.startsWith("Node/")
@@ -174,7 +176,7 @@ decide:
         finish: { outcome: handed-over, message: "${vars.found.en}", next: batch-rerun,
                   with: { namespace: "${vars.home}", job: "${vars.name}" } }
       - id: byHand
-        finish: { outcome: handed-over, message: "${vars.found.en}${vars.note.en}" }
+        finish: { outcome: handed-over, message: "${vars.said.en}" }
   - id: finding
     when: run.mode == "diagnose"
     finish: { outcome: done, message: '${vars.found.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.' }

@@ -250,7 +250,7 @@ public final class Diagnoser {
             suspect.proposal().text(),
             by.tool().equals("helm")
                 ? Text.of("diagnosis.managed-by-helm", by.name())
-                : Text.of("diagnosis.managed", by.tool(), by.name()));
+                : Text.of("diagnosis.managed-by", controller(by)));
   }
 
   private Text finding(List<ApiObject> services) {
@@ -411,5 +411,13 @@ public final class Diagnoser {
 
   private static Text joined(List<Text> parts) {
     return Text.join(" ", parts.stream().filter(part -> !part.isEmpty()).toList());
+  }
+
+  private static String controller(ManagedBy by) {
+    return switch (by.tool()) {
+      case "argocd" -> "Argo CD (%s)".formatted(by.name());
+      case "flux" -> "Flux (%s)".formatted(by.name());
+      default -> by.name();
+    };
   }
 }

@@ -238,6 +238,6 @@ class DiagnosisTest {
         ApiObject.MANAGED_BY, Json.mapper().valueToTree(new ManagedBy("argocd", "shop", "")));
     Cause cause = Diagnoser.of(Recordings.with(snapshot, service.toString())).causes().getFirst();
     assertThat(cause.managedBy().tool()).isEqualTo("argocd");
-    assertThat(cause.fix().text().en()).contains("argocd shop manages it");
+    assertThat(cause.fix().text().en()).contains("Argo CD (shop) manages it");
   }
 }

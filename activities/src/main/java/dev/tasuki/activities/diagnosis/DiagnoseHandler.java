@@ -18,6 +18,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.Function;
 
@@ -30,14 +31,18 @@ public record DiagnoseHandler(
     implements ReadingHandler<Diagnose.Input, Diagnose.Output> {
   private static final int MOST_ATTEMPTS = 3;
 
+  /** Leaves time within one attempt to name the sync without the repository. */
+  private static final Duration WITH_GIT = Duration.ofSeconds(15);
+
   @Override
   public Diagnose.Output read(Diagnose.Input input, Attempt attempt) {
+    long deadline = System.nanoTime() + WITH_GIT.toNanos();
     KubernetesClient client = clients.reading(attempt.call());
     Snapshot snapshot =
         new Gatherer(client, clock, MetricSources.configured(monitoring, attempt, client))
             .gather(input);
     Tracer tracer = new Tracer(client, repositories, attempt.call().target(), clock);
-    return judge(snapshot, attempt.readAttempt(), new FindingOrigins(tracer)::of);
+    return judge(snapshot, attempt.readAttempt(), new FindingOrigins(tracer, deadline)::of);
   }
 
   static Diagnose.Output judge(Snapshot snapshot, int attempt, Function<Fix, FaultOrigin> origins) {

@@ -1,12 +1,16 @@
 package dev.tasuki.activities.git;
 
-/** A hash as Git abbreviates it. */
+import dev.tasuki.activities.outbound.OutsideText;
+import java.util.regex.Pattern;
+
+/** Hashes as Git abbreviates them. */
 public final class ShortHash {
-  private static final int LENGTH = 7;
+  private static final Pattern HASH = Pattern.compile("\\b([0-9a-f]{7})[0-9a-f]{5,33}\\b");
 
   private ShortHash() {}
 
-  public static String of(String hash) {
-    return hash.substring(0, Math.min(LENGTH, hash.length()));
+  /** Of one revision or several. The version of a chart stays as it is. */
+  public static String of(String revisions) {
+    return OutsideText.line(HASH.matcher(revisions).replaceAll("$1"), 100);
   }
 }

@@ -53,7 +53,7 @@ final class CommitSearch {
         fault
             .changedAt()
             .filter(at -> fault.rollBack() || at.isAfter(now.minus(RECENT)))
-            .flatMap(at -> FaultySync.during(source, at))
+            .flatMap(at -> FaultySync.during(source.deployer(), source.syncs(), at))
             .filter(one -> one.before().isPresent());
     boolean inSync = false;
     RevCommit commit = deployed;

@@ -31,10 +31,11 @@ record FaultySync(
   }
 
   /** The one during which an object was changed. */
-  static Optional<FaultySync> during(GitSource source, Instant changed) {
-    boolean argo = source.deployer().tool() == Controller.Tool.ARGOCD;
+  static Optional<FaultySync> during(
+      Controller deployer, List<GitSource.Sync> syncs, Instant changed) {
+    boolean argo = deployer.tool() == Controller.Tool.ARGOCD;
     Stream<GitSource.Sync> near =
-        source.syncs().stream()
+        syncs.stream()
             .filter(
                 one ->
                     !one.commit().isEmpty()
@@ -44,7 +45,7 @@ record FaultySync(
         argo
             ? near.reduce((_, later) -> later)
             : near.min(Comparator.comparing(one -> Duration.between(one.ended(), changed).abs()));
-    return found.map(one -> at(source, source.syncs().indexOf(one)));
+    return found.map(one -> at(syncs, syncs.indexOf(one)));
   }
 
   /** The first of the syncs that have had this commit ever since. */
@@ -58,11 +59,12 @@ record FaultySync(
       }
       first--;
     }
-    return first == source.syncs().size() ? Optional.empty() : Optional.of(at(source, first));
+    return first == source.syncs().size()
+        ? Optional.empty()
+        : Optional.of(at(source.syncs(), first));
   }
 
-  private static FaultySync at(GitSource source, int index) {
-    List<GitSource.Sync> all = source.syncs();
+  private static FaultySync at(List<GitSource.Sync> all, int index) {
     return new FaultySync(
         all.get(index),
         index == 0 ? Optional.empty() : Optional.of(all.get(index - 1)),

@@ -10,7 +10,6 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -23,14 +22,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gives a finding the commit behind a cause, and the fix in Git. The finding is whole without them.
+ *
+ * @param deadline by {@link System#nanoTime}. A fetch that takes longer goes on, and serves the
+ *     next diagnosis
  */
-public record FindingOrigins(Tracer tracer) {
+public record FindingOrigins(Tracer tracer, long deadline) {
   private static final Logger LOG = LoggerFactory.getLogger(FindingOrigins.class);
-
-  /**
-   * A diagnosis does not wait for a large repository. Its fetch goes on, and serves the next one.
-   */
-  private static final Duration FOR_GIT = Duration.ofSeconds(4);
 
   private static final Set<Fix.Action> TRACED =
       EnumSet.of(
@@ -58,7 +55,7 @@ public record FindingOrigins(Tracer tracer) {
     FutureTask<TraceFault.Output> withGit = new FutureTask<>(() -> tracer.trace(input, true));
     Thread.ofPlatform().daemon().name("origin").start(withGit);
     try {
-      return origin(withGit.get(FOR_GIT.toMillis(), TimeUnit.MILLISECONDS));
+      return origin(withGit.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
     } catch (ExecutionException | TimeoutException e) {
       LOG.warn(
           "the repository of {} was not read: {}",

@@ -153,7 +153,7 @@ record RevertPlan(
 
   private static String field(ChangedValues.Changed change) {
     return OutsideText.line(
-        change.place().dotted().replaceFirst("^spec\\.template\\.(spec\\.)?", ""), 120);
+        change.place().dotted().replaceFirst("^spec\\.template\\.spec\\.", ""), 120);
   }
 
   /** What the commit changed besides the faulty fields. */

@@ -174,39 +174,37 @@ public record Tracer(
     return Text.join(", ", commit, OutsideText.line(place, 200));
   }
 
-  /** Without the repository, only the hash is known that the sync deployed. */
+  /** Without the repository, only the revision is known that the sync deployed. */
   private GitFinding bySync(FaultyFields fault, Control control, GitFinding finding) {
-    List<GitSource> own =
-        control.sources().stream()
-            .filter(source -> source.deployer().equals(control.chain().getFirst()))
-            .toList();
-    List<FaultySync> syncs =
-        own.stream()
-            .flatMap(
-                source -> fault.changedAt().flatMap(at -> FaultySync.during(source, at)).stream())
-            .filter(
-                one ->
-                    one.before().isPresent()
-                        && (fault.rollBack()
-                            || one.sync()
-                                .ended()
-                                .isAfter(clock.instant().minus(CommitSearch.RECENT))))
-            .toList();
-    // Of several sources, the one whose commit has changed.
+    Controller nearest = control.chain().getFirst();
+    List<GitSource.Sync> syncs =
+        nearest.tool() == Controller.Tool.ARGOCD
+            ? nearest.history()
+            : control.sources().stream()
+                .filter(source -> source.deployer().equals(nearest))
+                .flatMap(source -> source.syncs().stream())
+                .toList();
     Optional<FaultySync> sync =
-        syncs.stream()
-            .filter(one -> !one.sync().commit().equals(one.before().orElseThrow().commit()))
-            .findFirst();
+        fault
+            .changedAt()
+            .filter(
+                at -> fault.rollBack() || at.isAfter(clock.instant().minus(CommitSearch.RECENT)))
+            .flatMap(at -> FaultySync.during(nearest, syncs, at))
+            .filter(one -> one.before().isPresent());
     return finding.blaming(
-        sync.map(
-                one ->
-                    Text.of(
-                        "trace.by-sync",
-                        fault.object(),
-                        one.sync().ended(),
-                        ShortHash.of(one.before().orElseThrow().commit()),
-                        ShortHash.of(one.sync().commit())))
-            .orElse(Text.EMPTY),
-        sync.or(() -> syncs.stream().findFirst()));
+        sync.map(one -> bySync(fault, one.before().orElseThrow(), one.sync())).orElse(Text.EMPTY),
+        sync);
+  }
+
+  /** Empty if only the Application's own settings have changed. */
+  private static Text bySync(FaultyFields fault, GitSource.Sync before, GitSource.Sync sync) {
+    return before.commit().equals(sync.commit())
+        ? Text.EMPTY
+        : Text.of(
+            "trace.by-sync",
+            fault.object(),
+            sync.ended(),
+            ShortHash.of(before.commit()),
+            ShortHash.of(sync.commit()));
   }
 }

@@ -44,6 +44,7 @@ public final class SystemRequest {
   private final HttpUrl.Builder url;
   private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
   private byte[] body = new byte[0];
+  private Optional<Duration> ownLimit = Optional.empty();
   private Signing signing = (_, _, _) -> Map.of();
 
   /** Gives the headers that prove who sends a request. */
@@ -90,6 +91,12 @@ public final class SystemRequest {
 
   public SystemRequest bytes(byte[] content) {
     body = content.clone();
+    return this;
+  }
+
+  /** For a change whose contract gives a request more time than others have. */
+  public SystemRequest within(Duration limit) {
+    ownLimit = Optional.of(limit);
     return this;
   }
 
@@ -217,7 +224,8 @@ public final class SystemRequest {
   }
 
   private OutboundHttp.Received send(Request request) {
-    return sent(() -> client.http().send(request, client.limit(), MOST_MEBIBYTES << 20));
+    return sent(
+        () -> client.http().send(request, ownLimit.orElse(client.limit()), MOST_MEBIBYTES << 20));
   }
 
   private interface Sending<T> {

@@ -30,6 +30,12 @@ public final class GitContracts {
 
   private GitContracts() {}
 
+  /** The times of a change with another limit of one request. */
+  static Timing changing(Duration request) {
+    return new Timing(
+        request, CHANGING.visibility(), CHANGING.attempt(), CHANGING.heartbeat(), CHANGING.total());
+  }
+
   /** A branch of Tasuki, and the branch that it is meant for. */
   public record Branches(
       @SameAs(CommitFix.Input.class) String repository,

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.TypeName;
+import java.time.Duration;
 
 /**
  * {@code git.merge}: merges exactly the head that was approved, and only what the server's own
@@ -16,12 +17,15 @@ public final class MergePullRequest {
   /** Approval fact: the last commit of the pull request. */
   public static final String HEAD = "head";
 
+  /** Gitea breaks a merge off half way when its client hangs up. */
+  public static final Duration REQUEST = Duration.ofSeconds(30);
+
   public static final ActionContract<GitContracts.Branches, Output> CONTRACT =
       ActionContract.change("git.merge", GitContracts.Branches.class, Output.class)
           .summary("Merges the pull request of a branch, exactly as it was approved.")
           .risk(Risk.DISRUPTIVE)
           .repeat(Repeat.SAFE)
-          .timing(GitContracts.CHANGING)
+          .timing(GitContracts.changing(REQUEST))
           .approvalRestsOn(GitContracts.REPOSITORY, HEAD, GitContracts.DIFFERENCE)
           .integration("Git server: open, close and merge pull requests")
           .manual("gh pr merge ${input.branch}")

@@ -79,6 +79,11 @@ final class DeployedFromGit implements AutoCloseable {
     return head.substring(0, 7);
   }
 
+  /** The next sync is of this version of a chart. */
+  void publish(String version) {
+    head = version;
+  }
+
   /** Applies the Deployment as Argo CD would have rendered the head, and notes the sync. */
   void sync(String manifest) {
     Instant began = Instant.now().truncatedTo(ChronoUnit.SECONDS);

@@ -117,6 +117,19 @@ class TraceFaultIT {
   }
 
   @Test
+  void theSyncOfAChartFromAHelmRepositoryIsFoundByItsTime() throws IOException {
+    git = new DeployedFromGit(shop, folder, "chart: shop");
+    git.publish("1.7.0");
+    git.sync(GOOD);
+    git.publish("1.8.0-rc.12");
+    git.sync(BAD);
+
+    assertThat(git.release().way()).isEqualTo("pause");
+    assertThat(git.release().origin().en()).contains("from 1.7.0 to 1.8.0-rc.12");
+    assertThat(git.release().deployer().goodSync()).isZero();
+  }
+
+  @Test
   void aMergedPullRequestIsNamedWithItsAuthor() throws IOException {
     deployManifest();
     git.project().commit("tune", "chen", "Tune the api", Map.of(FILE, BAD));

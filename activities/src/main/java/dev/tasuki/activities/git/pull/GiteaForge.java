@@ -5,6 +5,7 @@ import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemRequest;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.catalogue.git.MergePullRequest;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
@@ -124,6 +125,7 @@ record GiteaForge(SystemClient client, String project) implements Forge {
     var _ =
         request("POST", "/pulls/{}/merge", request.number())
             .json(Map.of("Do", style, "head_commit_id", head, "MergeMessageField", details))
+            .within(MergePullRequest.REQUEST)
             .change(attempt);
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.activities.git.pull;
 import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.systems.github.GithubRepository;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.catalogue.git.MergePullRequest;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,7 @@ record GithubForge(GithubRepository repository) implements Forge {
         repository
             .request("PUT", "/pulls/{}/merge", request.number())
             .json(Map.of("sha", head, "merge_method", method, "commit_message", details))
+            .within(MergePullRequest.REQUEST)
             .change(attempt);
   }
 

@@ -4,6 +4,7 @@ import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.activities.outbound.SystemClient;
 import dev.tasuki.activities.outbound.SystemRequest;
 import dev.tasuki.activity.Attempt;
+import dev.tasuki.catalogue.git.MergePullRequest;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,7 @@ record GitlabForge(SystemClient client, String project) implements Forge {
     var _ =
         request("PUT", "/merge_requests/" + request.number() + "/merge")
             .json(Map.of("sha", head, "squash", squash, "squash_commit_message", message))
+            .within(MergePullRequest.REQUEST)
             .change(attempt);
   }
 

@@ -32,15 +32,10 @@ public record MergePullRequestHandler(GitRepositories repositories)
   public Prepared<MergePullRequest.Output> prepare(GitContracts.Branches input, Attempt attempt) {
     RemoteRepository repository = repositories.named(input.repository(), attempt.call().target());
     MergeState state = MergeState.of(repository, input);
-    if (state.standing() == MergeState.Standing.MERGED) {
-      // Nothing is sent any more, so nothing is left to approve.
-      Map<String, Object> approved = attempt.call().approvedFacts().orElseGet(TreeMap::new);
-      boolean ours = attempt.sentBefore();
-      return Prepared.nothing(
-          approved,
-          List.of(state.summary()),
-          new MergePullRequest.Output(ours, state.request().mergeCommit()),
-          ours);
+    // A squash that was broken off leaves its change in the base, and its pull request open.
+    boolean squashed = state.standing() == MergeState.Standing.NEEDLESS && attempt.sentBefore();
+    if (state.standing() == MergeState.Standing.MERGED || squashed) {
+      return merged(repository, state, input, attempt);
     }
     TreeDifference difference =
         state
@@ -58,6 +53,31 @@ public record MergePullRequestHandler(GitRepositories repositories)
             GitContracts.DIFFERENCE,
             difference.digest());
     return Prepared.change(facts, effects, () -> merge(repository, state, input, attempt));
+  }
+
+  /** No merge is sent any more, so nothing is left to approve. */
+  private static Prepared<MergePullRequest.Output> merged(
+      RemoteRepository repository, MergeState state, GitContracts.Branches input, Attempt attempt) {
+    Map<String, Object> approved = attempt.call().approvedFacts().orElseGet(TreeMap::new);
+    boolean ours = attempt.sentBefore();
+    if (state.request().state() == PullRequest.State.MERGED) {
+      return Prepared.nothing(
+          approved,
+          List.of(state.summary()),
+          new MergePullRequest.Output(ours, state.request().mergeCommit()),
+          ours);
+    }
+    MergePullRequest.Output output =
+        new MergePullRequest.Output(ours, repository.work(copy -> copy.head(input.base()).name()));
+    return Prepared.inSteps(
+        approved,
+        () -> List.of(state.summary(), Text.of("git.closes", state.request().url())),
+        () -> {
+          if (state.request().state() == PullRequest.State.OPEN) {
+            Forge.of(repository).close(state.request(), attempt);
+          }
+          return new Outcome<>(output, ours);
+        });
   }
 
   private static MergePullRequest.Output merge(

@@ -40,14 +40,19 @@ record MergeState(
   static MergeState of(RemoteRepository repository, GitContracts.Branches branches) {
     Forge forge = Forge.of(repository);
     PullRequest request = find(forge, branches);
-    if (request.state() != PullRequest.State.OPEN) {
+    if (request.state() == PullRequest.State.MERGED) {
       return ended(request);
     }
     MergeState state = repository.work(copy -> inGit(copy, request, branches));
+    if (request.state() == PullRequest.State.CLOSED) {
+      return state.standing() == Standing.MERGED || state.standing() == Standing.NEEDLESS
+          ? state
+          : ended(request);
+    }
     if (state.standing() != Standing.READY) {
       // It may have been merged since it was read.
       PullRequest again = find(forge, branches);
-      return again.state() == PullRequest.State.OPEN ? state : ended(again);
+      return again.state() == PullRequest.State.MERGED ? ended(again) : state;
     }
     // The server's verdict is on the head that its API knows.
     List<Text> awaited =
@@ -103,6 +108,15 @@ record MergeState(
           Text.of("git.branch-gone", request.url()));
     }
     String hash = head.get().name();
+    if (copy.contains(base, head.get())) {
+      // A person has merged it with Git, or the server has broken its merge off after the push.
+      return new MergeState(
+          request,
+          Standing.MERGED,
+          hash,
+          Optional.empty(),
+          Text.of("git.in-base", branches.base(), request.url()));
+    }
     return switch (new TreeEdits(copy).merge(base, head.get())) {
       case NewTree.Stuck stuck ->
           new MergeState(

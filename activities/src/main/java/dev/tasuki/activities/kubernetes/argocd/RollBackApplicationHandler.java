@@ -42,7 +42,7 @@ public record RollBackApplicationHandler(KubernetesClients clients, InstantSourc
       effects.add(Text.of("argocd.deletes"));
     }
     if (application.syncsByItself()) {
-      effects.add(Text.of("argocd.auto"));
+      effects.add(Text.of("argocd.needs-pause"));
     }
     return operations.prepare(
         application,

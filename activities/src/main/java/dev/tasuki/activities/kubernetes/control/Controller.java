@@ -1,7 +1,9 @@
 package dev.tasuki.activities.kubernetes.control;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.values.message.ShortText;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -48,6 +50,19 @@ public record Controller(
     return tool == Tool.ARGOCD
         ? ArgoPolicy.syncsByItself(object)
         : !object.at("/spec/suspend").asBoolean();
+  }
+
+  /**
+   * The syncs of an Application, the oldest first, whatever its sources are. Each has all its
+   * revisions as its commit.
+   */
+  public List<GitSource.Sync> history() {
+    return GitSources.history(
+        object,
+        entry ->
+            entry.has("revisions")
+                ? String.join(", ", ApiFields.texts(entry.path("revisions")))
+                : entry.path("revision").asText());
   }
 
   /** Such as {@code Application argocd/shop}. */

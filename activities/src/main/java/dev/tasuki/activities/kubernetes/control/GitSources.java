@@ -3,11 +3,13 @@ package dev.tasuki.activities.kubernetes.control;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.Files;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,21 +62,7 @@ final class GitSources {
         }
       }
     }
-    List<GitSource.Sync> syncs =
-        status
-            .path("history")
-            .valueStream()
-            .map(
-                entry ->
-                    new GitSource.Sync(
-                        entry.path("id").asLong(),
-                        hash(entry.at(revision)),
-                        ApiFields.time(
-                            entry.has("deployStartedAt")
-                                ? entry.path("deployStartedAt")
-                                : entry.path("deployedAt")),
-                        ApiFields.time(entry.path("deployedAt"))))
-            .toList();
+    List<GitSource.Sync> syncs = history(application.object(), entry -> hash(entry.at(revision)));
     String applied = hash(status.at("/operationState/syncResult" + revision));
     String branch = source.path("targetRevision").asText().replaceFirst("^(HEAD$|refs/heads/)", "");
     return new GitSource(
@@ -88,6 +76,24 @@ final class GitSources {
         applied.isEmpty() && !syncs.isEmpty() ? syncs.getLast().commit() : applied,
         syncs,
         new GitSource.Fetcher(Controller.APPLICATION, application.namespace(), application.name()));
+  }
+
+  /** An old entry lacks the time at which its sync began. */
+  static List<GitSource.Sync> history(JsonNode application, Function<JsonNode, String> revision) {
+    return application
+        .at("/status/history")
+        .valueStream()
+        .map(
+            entry -> {
+              Instant ended = ApiFields.time(entry.path("deployedAt"));
+              Instant began =
+                  entry.has("deployStartedAt")
+                      ? ApiFields.time(entry.path("deployStartedAt"))
+                      : ended.minus(Duration.ofMinutes(1));
+              return new GitSource.Sync(
+                  entry.path("id").asLong(), revision.apply(entry), began, ended);
+            })
+        .toList();
   }
 
   private static Optional<GitSource> ofFlux(Controller deployer, ControllerReads reads) {
