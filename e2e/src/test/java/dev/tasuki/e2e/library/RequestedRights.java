@@ -44,6 +44,8 @@ final class RequestedRights {
           "delete pods",
           // Pods are resized in place.
           "patch pods/resize",
+          // Flux deploys it, not Argo CD.
+          "patch gitrepositories",
           // The route is one of the Gateway API.
           "patch httproutes",
           // The API server asks for it when a server-side apply, a patch, creates one.
@@ -58,8 +60,21 @@ final class RequestedRights {
           // The principal is a role.
           "iam:PutRolePolicy");
 
-  /** A diagnosis tries to list custom resources, and goes on without those that it may not. */
-  private static final Set<String> OPTIONAL = Set.of("list rollouts");
+  /**
+   * A diagnosis and a preview look for controllers, and go on without those that they may not read.
+   */
+  private static final Set<String> OPTIONAL =
+      Set.of(
+          "list rollouts",
+          "list canaries",
+          "list scaledobjects",
+          "list horizontalpodautoscalers",
+          "get applications",
+          "list applications",
+          "get applicationsets",
+          "get kustomizations",
+          "get helmreleases",
+          "get gitrepositories");
 
   private final Sandbox sandbox;
   private final RealCluster cluster;

@@ -93,7 +93,9 @@ final class ScenariosIT {
     FailureScenario scenario = scenarios.prepare(name);
     RequestedRights rights = allowOnly(scenarios, scenario);
 
-    assertHeld(scenarios.playAndUndo(scenario, printing(name)), rights);
+    FinishedScenario played = scenarios.playAndUndo(scenario, printing(name));
+    new LeftMeasures(scenarios.sandbox()).assertListedUntilAborted(played.end());
+    assertHeld(played, rights);
   }
 
   static void assertFixed(ScenarioSandbox scenarios, String name) throws IOException {
@@ -101,6 +103,7 @@ final class ScenariosIT {
     RequestedRights rights = allowOnly(scenarios, scenario);
 
     FinishedScenario played = scenarios.play(scenario, printing(name));
+    new LeftMeasures(scenarios.sandbox()).assertListedUntilAborted(played.end());
 
     assertHeld(played, rights);
     assertThat(rights.superfluous(played.end())).as("not needed").isEmpty();
@@ -109,8 +112,11 @@ final class ScenariosIT {
   private static RequestedRights allowOnly(ScenarioSandbox scenarios, FailureScenario scenario) {
     Library library = Library.load(List.of(), StandardCatalogue.get());
     List<CheckedRunbook> started =
-        Stream.concat(
-                Stream.of(scenario.runbook()), Stream.ofNullable(BESIDE.get(scenario.runbook())))
+        Stream.of(
+                Stream.of(scenario.runbook()),
+                Stream.ofNullable(BESIDE.get(scenario.runbook())),
+                scenario.proposedBy().stream())
+            .flatMap(ids -> ids)
             .map(id -> library.find(id).orElseThrow())
             .toList();
     scenarios.allow(started);

@@ -28,24 +28,44 @@ public final class ClusterEditor {
 
   /** Creates an object and its namespace, or merges into it. Its status is written too. */
   public void apply(JsonNode object) {
+    write(object, "");
+    if (object.has("status")) {
+      patchStatus(path(object), object.path("status"));
+    }
+  }
+
+  /** The same without the status, under the name of a field manager. */
+  public void applyAs(String manager, JsonNode object) {
+    write(object, "?fieldManager=" + manager);
+  }
+
+  /** The object that has the kind, the namespace and the name of this one. */
+  public Optional<JsonNode> find(JsonNode object) {
+    return api.find(path(object));
+  }
+
+  private void write(JsonNode object, String query) {
     String namespace = object.at("/metadata/namespace").asText();
     if (!namespace.isEmpty() && !api.ok("/api/v1/namespaces/" + namespace)) {
       new ServiceAccounts(api, plane.admin()).namespace(namespace);
     }
+    if (!patch(path(object) + query, object)) {
+      api.create(list(object) + query, object);
+    }
+  }
+
+  private String path(JsonNode object) {
+    return list(object) + "/" + object.at("/metadata/name").asText();
+  }
+
+  private String list(JsonNode object) {
+    String namespace = object.at("/metadata/namespace").asText();
     String version = object.path("apiVersion").asText();
     String kind = object.path("kind").asText();
-    String list =
-        root(version)
-            + (namespace.isEmpty() ? "/" : "/namespaces/" + namespace + "/")
-            + resource(version, kind)
-                .orElseThrow(() -> new IllegalStateException(version + " has no kind " + kind));
-    String path = list + "/" + object.at("/metadata/name").asText();
-    if (!patch(path, object)) {
-      api.create(list, object);
-    }
-    if (object.has("status")) {
-      patchStatus(path, object.path("status"));
-    }
+    return root(version)
+        + (namespace.isEmpty() ? "/" : "/namespaces/" + namespace + "/")
+        + resource(version, kind)
+            .orElseThrow(() -> new IllegalStateException(version + " has no kind " + kind));
   }
 
   /** Sends a JSON merge patch; false if nothing is at the path. */

@@ -27,11 +27,13 @@ final class ArrangedScenario {
       "answers: [{ operation: 'health:DescribeEvents' }, { operation: 'cloudtrail:LookupEvents' }]";
 
   private final FailureScenario scenario;
+  private final ScenarioRepository repository;
   private final WatchedValues values;
   private final Map<String, Double> counters = new TreeMap<>();
   private Instant scraped = Instant.now();
 
-  ArrangedScenario(Sandbox sandbox, FailureScenario scenario) {
+  ArrangedScenario(Sandbox sandbox, ScenarioRepository repository, FailureScenario scenario) {
+    this.repository = repository;
     this.scenario = scenario;
     this.values = new WatchedValues(sandbox, scenario.watch(), new ConcurrentHashMap<>());
   }
@@ -88,6 +90,10 @@ final class ArrangedScenario {
 
   /** Lets each controller act once. */
   void control() {
+    scenario.mergedBy().ifPresent(repository::mergeAll);
+    if (scenario.usesGit()) {
+      argoCd().act();
+    }
     for (FailureScenario.Reaction controller : scenario.controllers()) {
       JsonNode list =
           values.cluster().find(values.text(controller.each())).orElse(Json.mapper().missingNode());
@@ -135,6 +141,7 @@ final class ArrangedScenario {
 
   private void arrange(FailureScenario.Arrangement step, WatchedValues seen) {
     JsonNode with = step.with().orElse(Json.mapper().createObjectNode());
+    step.commit().ifPresent(this::push);
     step.apply().ifPresent(object -> editor().apply(withRecordedStatus(seen.fill(object))));
     step.patch()
         .map(seen::text)
@@ -148,6 +155,15 @@ final class ArrangedScenario {
     step.operation().ifPresent(operation -> seen.call(operation, with));
     step.await().ifPresent(this::await);
     step.set().forEach((name, expression) -> values.fixed().put(name, seen.evaluate(expression)));
+  }
+
+  private void push(FailureScenario.Pushed commit) {
+    values.fixed().put("commit", repository.push(commit));
+    argoCd().hearOfPush();
+  }
+
+  private FakeArgoCd argoCd() {
+    return new FakeArgoCd(values.cluster(), repository.server());
   }
 
   private static RecordedStatus recorded(JsonNode name, FailureScenario.Reaction controller) {

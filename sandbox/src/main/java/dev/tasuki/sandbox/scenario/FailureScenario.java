@@ -10,6 +10,7 @@ import java.util.SortedMap;
 /** A scenario file; docs/start/scenarios.md explains each key. */
 public record FailureScenario(
     String runbook,
+    @JsonProperty("proposed-by") Optional<String> proposedBy,
     SortedMap<String, String> story,
     boolean containers,
     Optional<String> target,
@@ -19,6 +20,7 @@ public record FailureScenario(
     SortedMap<String, JsonNode> watch,
     List<Arrangement> arrange,
     List<Reaction> controllers,
+    @JsonProperty("merged-by") Optional<String> mergedBy,
     List<String> log,
     List<Series> metrics,
     SortedMap<String, String> pages,
@@ -38,6 +40,7 @@ public record FailureScenario(
 
   /** One step; the parts that it has are done in this order. */
   public record Arrangement(
+      Optional<Pushed> commit,
       Optional<ObjectNode> apply,
       Optional<String> patch,
       Optional<String> delete,
@@ -60,6 +63,13 @@ public record FailureScenario(
       Optional<ObjectNode> patch,
       List<Arrangement> then) {}
 
+  /**
+   * A commit that reaches the branch {@code main} of the fake GitHub by a squashed pull request.
+   *
+   * @param files the new content of each, by its path
+   */
+  public record Pushed(String author, String subject, SortedMap<String, String> files) {}
+
   /** The change during which responders order an undo, and the values that it has to bring back. */
   public record Undoing(String at, List<String> restores) {}
 
@@ -68,6 +78,11 @@ public record FailureScenario(
       String series,
       Optional<String> value,
       @JsonProperty("per-second") Optional<String> perSecond) {}
+
+  /** Whether it needs the fake GitHub, and the fake Argo CD that syncs from there. */
+  boolean usesGit() {
+    return arrange.stream().anyMatch(step -> step.commit().isPresent());
+  }
 
   /** Whether it needs a real control plane. */
   public boolean usesCluster() {

@@ -8,7 +8,7 @@ import java.util.List;
  * What came of a scenario.
  *
  * @param end the last run
- * @param changes counted at the cluster and at AWS
+ * @param changes counted at the cluster, at AWS and at the Git server
  */
 public record FinishedScenario(RunView end, List<Effect> changes, List<PlayCheck> checks) {
   /**

@@ -123,7 +123,8 @@ public final class OpenSandbox implements AutoCloseable {
       scenarios.servers().startMonitoring();
     }
     FailureScenario scenario = scenarios.prepare(name);
-    ArrangedScenario now = new ArrangedScenario(sandbox(), scenario);
+    ArrangedScenario now =
+        new ArrangedScenario(sandbox(), scenarios.servers().repository(), scenario);
     now.bringAbout();
     scenarios.servers().serve(now);
     arranged = Optional.of(now);

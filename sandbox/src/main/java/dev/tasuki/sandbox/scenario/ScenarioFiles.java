@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 public final class ScenarioFiles {
   private static final String FOLDER = "dev/tasuki/sandbox/scenarios";
   private static final Pattern PLACEHOLDER =
-      Pattern.compile("\\$(ROUND|WEB_PORT|WEB|POSTGRES_PORT|POSTGRES_SECRET)");
+      Pattern.compile("\\$(ROUND|GIT_SECRET|GIT|WEB_PORT|WEB|POSTGRES_PORT|POSTGRES_SECRET)");
 
   private ScenarioFiles() {}
 

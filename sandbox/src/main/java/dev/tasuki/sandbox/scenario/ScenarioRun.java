@@ -19,6 +19,7 @@ import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.ChangingRequest;
 import dev.tasuki.sandbox.fake.Effect;
 import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.sandbox.git.FakeGitServer;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
@@ -46,6 +47,8 @@ final class ScenarioRun {
 
   /** How long controllers may take to follow the last change of a run. */
   private static final Duration SETTLING = Duration.ofMinutes(1);
+
+  private static final int LONGEST_FINDING = 2_000;
 
   /** Requests that are writes by their name, and only look or log in. */
   private static final Pattern ONLY_LOOKS =
@@ -79,7 +82,7 @@ final class ScenarioRun {
     this.servers = servers;
     this.scenario = scenario;
     this.audience = audience;
-    this.arranged = new ArrangedScenario(sandbox, scenario);
+    this.arranged = new ArrangedScenario(sandbox, servers.repository(), scenario);
     this.people = new OnCallResponders(sandbox);
   }
 
@@ -100,6 +103,11 @@ final class ScenarioRun {
             .hold(
                 request -> request.changing() && stopsAt(request.operation()),
                 Moment.AFTER_EFFECT));
+    barriers.add(
+        git()
+            .hold(
+                request -> FakeGitServer.change(request).filter(this::stopsAt).isPresent(),
+                Moment.AFTER_EFFECT));
     try {
       RunView run = follow(firstRun());
       if (run.mode() == Mode.DIAGNOSE) {
@@ -110,7 +118,8 @@ final class ScenarioRun {
         audience.tell(
             "finding",
             TerminalText.line(
-                (run.state() == RunState.DONE ? run.result() : run.nowText()).in(language())));
+                (run.state().good() ? run.result() : run.nowText()).in(language()),
+                LONGEST_FINDING));
         if (run.state().good()) {
           run = execute(run);
         }
@@ -142,7 +151,7 @@ final class ScenarioRun {
     audience.tell("fires", written.path("name").asText(), alert.source());
     List<String> runs = servers.fire(alert);
     return runs.stream()
-        .filter(id -> id.startsWith(scenario.runbook() + ":"))
+        .filter(id -> id.startsWith(scenario.proposedBy().orElse(scenario.runbook()) + ":"))
         .findFirst()
         .orElseThrow(() -> new IllegalStateException("the alert started only " + runs));
   }
@@ -153,11 +162,25 @@ final class ScenarioRun {
       check(
           "finding", parts.stream().allMatch(diagnosis.now()::contains), String.join("; ", parts));
     }
-    SortedMap<String, Object> parameters = new TreeMap<>(diagnosis.parameters());
+    SortedMap<String, Object> parameters = new TreeMap<>(parametersFrom(diagnosis));
     parameters.putAll(filled(scenario.params()));
     audience.tell("executes", DemoPerson.JIRO, scenario.runbook());
     return follow(
         people.start(scenario.runbook(), diagnosis.target().name(), parameters, "execute"));
+  }
+
+  private SortedMap<String, Object> parametersFrom(RunView diagnosis) {
+    if (scenario.proposedBy().isEmpty()) {
+      return diagnosis.parameters();
+    }
+    return diagnosis.proposals().stream()
+        .filter(proposal -> proposal.runbook().equals(scenario.runbook()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    scenario.runbook() + " is not proposed: " + diagnosis.now()))
+        .parameters();
   }
 
   /** Until the run has ended or, with nobody attending, cannot go on. */
@@ -275,6 +298,10 @@ final class ScenarioRun {
     check("restored", after.equals(before), before + " → " + after);
   }
 
+  private FakeGitServer git() {
+    return servers.repository().server();
+  }
+
   private Locale language() {
     return audience.readsEnglish() ? Locale.ENGLISH : Locale.JAPANESE;
   }
@@ -287,7 +314,7 @@ final class ScenarioRun {
   }
 
   private List<Effect> changes() {
-    return Stream.of(sandbox.kubernetes().effects(), sandbox.aws().effects())
+    return Stream.of(sandbox.kubernetes().effects(), sandbox.aws().effects(), git().effects())
         .flatMap(log -> log.requests().stream())
         .filter(request -> request.changed() && request.at().isAfter(began))
         .sorted(Comparator.comparing(ChangingRequest::at))

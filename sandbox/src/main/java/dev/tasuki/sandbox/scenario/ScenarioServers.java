@@ -34,8 +34,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What scenarios need beside a sandbox: a web server for their pages and metrics and, once they are
- * asked for, a real Prometheus, Alertmanager and PostgreSQL.
+ * What scenarios need beside a sandbox: a web server for their pages and metrics, a fake GitHub
+ * and, once they are asked for, a real Prometheus, Alertmanager and PostgreSQL.
  */
 final class ScenarioServers implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -53,6 +53,7 @@ final class ScenarioServers implements AutoCloseable {
   private final AtomicInteger scrapes = new AtomicInteger();
   private final Queue<String> alertAnswers = new ConcurrentLinkedQueue<>();
   private final Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
+  private final ScenarioRepository repository = started.register(new ScenarioRepository());
   private final LoopbackHttp web;
   private volatile Optional<ArrangedScenario> served = Optional.empty();
   private boolean monitoring;
@@ -62,6 +63,10 @@ final class ScenarioServers implements AutoCloseable {
     this.sandbox = sandbox;
     this.tools = tools;
     this.web = LoopbackHttp.start(0, this::answer);
+  }
+
+  ScenarioRepository repository() {
+    return repository;
   }
 
   void startMonitoring() throws IOException {
@@ -118,6 +123,8 @@ final class ScenarioServers implements AutoCloseable {
   /** The value of a placeholder of scenario files. */
   String placeholder(String name) {
     return switch (name) {
+      case "GIT" -> repository.server().site();
+      case "GIT_SECRET" -> "file:" + gitToken();
       case "WEB" -> web.url();
       case "WEB_PORT" -> Integer.toString(web.port());
       case "POSTGRES_SECRET" -> "secret:file/" + login();
@@ -198,6 +205,26 @@ final class ScenarioServers implements AutoCloseable {
                     end))));
   }
 
+  private Path gitToken() {
+    Path file = sandbox.folder().toAbsolutePath().resolve("secrets/git");
+    try {
+      if (!Files.exists(file)) {
+        writeSecret(file, repository.server().token());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return file;
+  }
+
+  private static void writeSecret(Path file, String secret) throws IOException {
+    Files.writeString(
+        Files.createFile(
+            file,
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
+        secret);
+  }
+
   private Path login() {
     return sandbox.folder().toAbsolutePath().resolve("secrets/postgres");
   }
@@ -208,11 +235,7 @@ final class ScenarioServers implements AutoCloseable {
     }
     try {
       String password = UUID.randomUUID().toString();
-      Files.writeString(
-          Files.createFile(
-              login(),
-              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
-          "probe:" + password);
+      writeSecret(login(), "probe:" + password);
       Path folder = Files.createTempDirectory("tasuki-postgres");
       started.register(
           () -> MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE));

@@ -19,6 +19,7 @@ arrange:
           metadata: { labels: { app: api }, annotations: { tasuki.dev/crashes: never } }
           spec: { containers: [{ name: api, image: "registry.example/api:1.7" }] }
   - await: vars.api.status.readyReplicas == 2
+    set: { released: now }
   - patch: /apis/apps/v1/namespaces/release-$ROUND/deployments/api
     with:
       spec:
@@ -34,24 +35,25 @@ arrange:
         source: { repoURL: "https://git.example/shop.git", path: deploy, targetRevision: main }
         syncPolicy: { automated: { selfHeal: true } }
       status:
-        sync: { revision: 9be41aa }
+        sync: { revision: 9be41aa07d3c5f1e8b2a64c09d7e3f5a1b8c2d46 }
         history:
           - id: 11
-            revision: 4f2d1c0
+            revision: 4f2d1c0b9e8a7d6c5f4e3a2b1c0d9e8f7a6b5c4d
             deployedAt: ${now - duration("72h")}
             source: { repoURL: "https://git.example/shop.git", path: deploy, targetRevision: main }
           - id: 12
-            revision: 9be41aa
+            revision: 9be41aa07d3c5f1e8b2a64c09d7e3f5a1b8c2d46
+            deployStartedAt: ${vars.released}
             deployedAt: ${now}
             source: { repoURL: "https://git.example/shop.git", path: deploy, targetRevision: main }
 controllers:                              # Argo CD
   - each: /apis/argoproj.io/v1alpha1/namespaces/argocd/applications
-    when: vars.it.operation.sync.revision == "4f2d1c0"
+    when: vars.it.operation.sync.revision == "4f2d1c0b9e8a7d6c5f4e3a2b1c0d9e8f7a6b5c4d"
     patch:
       operation: null
       status:
-        sync: { revision: 4f2d1c0 }
-        operationState: { phase: Succeeded, operation: "${vars.it.operation}", syncResult: { revision: 4f2d1c0 } }
+        sync: { revision: 4f2d1c0b9e8a7d6c5f4e3a2b1c0d9e8f7a6b5c4d }
+        operationState: { phase: Succeeded, operation: "${vars.it.operation}", syncResult: { revision: 4f2d1c0b9e8a7d6c5f4e3a2b1c0d9e8f7a6b5c4d } }
     then:
       - patch: /apis/apps/v1/namespaces/release-$ROUND/deployments/api
         with:
@@ -62,7 +64,7 @@ controllers:                              # Argo CD
 alert:
   name: KubeDeploymentRolloutStuck
   labels: { namespace: release-$ROUND, deployment: api, severity: warning }
-finding: [Release 12 of Deployment/api, CrashLoopBackOff, roll back to 11]
+finding: [CrashLoopBackOff, 9be41aa, roll back to 11 from 12]
 params: { steady: 5s }
 kill-at: patch applications
 recovered:
