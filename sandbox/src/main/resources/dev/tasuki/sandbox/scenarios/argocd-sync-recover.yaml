@@ -22,15 +22,15 @@ arrange:
 controllers:                              # Argo CD
   - each: /apis/argoproj.io/v1alpha1/namespaces/argocd/applications
     when: vars.it.status.operationState.phase == "Terminating"
-    patch: { operation: null, status: { operationState: { phase: Failed, message: Operation terminated } } }
+    status: { operationState: { phase: Failed, message: Operation terminated } }
+    patch: { operation: null }
   - each: /apis/argoproj.io/v1alpha1/namespaces/argocd/applications
     when: vars.it.operation.sync.revision == "7c0ffee"
-    patch:
-      operation: null
-      status:
-        sync: { status: Synced }
-        health: { status: Healthy }
-        operationState: { phase: Succeeded, operation: "${vars.it.operation}", syncResult: { revision: 7c0ffee } }
+    status:
+      sync: { status: Synced }
+      health: { status: Healthy }
+      operationState: { phase: Succeeded, operation: "${vars.it.operation}", syncResult: { revision: 7c0ffee } }
+    patch: { operation: null }
 alert: { name: ArgoCdAppOutOfSync, labels: { name: hung-$ROUND } }
 finding: [waiting for the hook migrate, sync it to 7c0ffee, "No longer in Git: nothing"]
 recovered: [vars.application.status.sync.status == "Synced"]
