@@ -45,7 +45,11 @@ class FieldHandlersTest {
           "Helm makes the change itself, and so owns the fields.",
           List.of("HelmRollbackHandler"),
           "It asks by itself whether a pause of auto-sync would hold, or ends that pause.",
-          List.of("PauseAutosyncHandler", "ResumeAutosyncHandler"));
+          List.of(
+              "PauseAutosyncHandler",
+              "ResumeAutosyncHandler",
+              "EndPauseHandler",
+              "RestoreAutosyncHandler"));
 
   @Test
   void everyHandlerThatChangesAClusterIsAFieldHandlerOrIsListed() {
