@@ -18,7 +18,7 @@ findingRepo.message: Argo CD が ${params.application} を比較できません�
 pausedByTasuki.message: ${params.application} の自動同期は Tasuki が停止しています。Git から障害の原因がなくなると再開されます。
 notPaused.message: ${params.application} の自動同期は停止されています。同期すると、ロールバックしたリリースが戻るおそれがあります。
 mayPrune.message: '数が多いかデータを持つ可能性があるため、次の削除は手動で行ってください: ${vars.app.surplus.join(", ")}。'
-finding.message: '${params.application} は ${vars.app.sync} です。前回の同期: ${listed(vars.app.says, "なし")}。実行すると ${vars.wanted} に同期します。意図的な変更でないか確認してください: ${listed(vars.app.differing, "なし")}。Git にないもの: ${listed(vars.app.surplus, "なし")}。'
+finding.message: '${params.application} は ${vars.app.sync} です。前回の同期: ${listed(vars.app.says, "なし")}。実行すると ${vars.wanted} に同期します。意図的な変更があっても、次のオブジェクトは上書きされます: ${listed(vars.app.differing, "なし")}。Git にないもの: ${listed(vars.app.surplus, "なし")}。'
 before.evidence: 変更前の Application
 repo.title: repo server を再起動
 repo.gate: argocd-repo-server を再起動しますか？
@@ -29,6 +29,6 @@ stop.undo: 次の同期が代わりになります。
 sync.title: Application を同期
 sync.undo: 戻すには release-rollback を使います。
 healthy.title: 比較できること、同期後は Healthy であることを確認
-mended.message: ${params.application} は ${steps.healthy.sync} です。OutOfSync の場合は、必要に応じて prune を付けて再実行してください。
+mended.message: '${params.application} は ${steps.healthy.sync} です。${steps.healthy.sync == "OutOfSync" ? "必要に応じて prune=true を付けて再実行してください。" : ""}'
 stopped.status: '同期のフェーズ: ${listed(string(result.phase), "なし")}'
 healthy.status: 同期状態 ${result.sync}、ヘルス ${result.health}

@@ -80,9 +80,9 @@ decide:
     finish:
       outcome: done
       message: >-
-        ${params.application} is ${vars.app.sync}. Its last sync: ${listed(vars.app.says, "none")}. It would sync it to
-        ${vars.wanted}. Check whether someone changed these on purpose: ${listed(vars.app.differing, "none")}. No longer
-        in Git: ${listed(vars.app.surplus, "nothing")}.
+        ${params.application} is ${vars.app.sync}. It would sync it to ${vars.wanted}. That overwrites these objects, also if someone
+        changed them on purpose: ${listed(vars.app.differing, "none")}. No longer in Git: ${listed(vars.app.surplus, "nothing")}.
+        Its last sync: ${listed(vars.app.says, "none")}
 
 protect:
   - id: before
@@ -143,4 +143,4 @@ verify:
   - id: mended
     finish:
       outcome: done
-      message: ${params.application} is ${steps.healthy.sync}. If that is OutOfSync, start again, perhaps with "prune".
+      message: '${params.application} is ${steps.healthy.sync}.${steps.healthy.sync == "OutOfSync" ? " Start again, perhaps with prune=true." : ""}'

@@ -30,7 +30,8 @@ again.status: ${result.finding.ja}
 more.message: >-
   原因は修正しましたが、問題が残っています。${steps.last.finding.orValue(steps.again.finding).ja}${steps.harm.summary.ja}
 fixed.message: >-
-  ${steps.harm.gone ? "修正済み:" : "変更対象:"} ${vars.fixes.map(c, c.fix.object).join(", ")}。${steps.harm.summary.ja}デプロイ元にも同じ変更を反映してください。
+  ${steps.harm.gone ? "修正済み:" : "変更対象:"} ${vars.fixes.map(c, c.fix.object).join(", ")}。${steps.harm.summary.ja}${vars.fixes.exists(c, c.managedBy.tool == "helm" && c.fix.action != "restart")
+  ? "Helm リリースの記録には古い値が残っています。次のアップグレードの前にチャートまたは values を修正してください。" : "デプロイ元にも同じ変更を反映してください。"}
 around.title: 周辺の状況を確認
 elsewhere.title: 最初の原因を、適したランブックとともに引き継ぐ
 release.message: ${vars.said.ja}

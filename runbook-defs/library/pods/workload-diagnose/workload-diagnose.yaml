@@ -260,4 +260,5 @@ verify:
       verified: ${steps.harm.gone}
       message: >-
         ${steps.harm.gone ? "Fixed:" : "The change was made in"} ${vars.fixes.map(c, c.fix.object).join(", ")}. ${steps.harm.summary.en}
-        Make the same change at its source.
+        ${vars.fixes.exists(c, c.managedBy.tool == "helm" && c.fix.action != "restart")
+        ? "The record of the Helm release keeps the old value. Correct the chart or its values before the next upgrade." : "Make the same change at its source."}

@@ -7,7 +7,7 @@ import dev.tasuki.activities.git.RepositoryCopy;
 import dev.tasuki.activities.git.ShortHash;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.Controller;
-import dev.tasuki.activities.kubernetes.control.Controllers;
+import dev.tasuki.activities.kubernetes.control.ControllerSearch;
 import dev.tasuki.activities.kubernetes.control.GitSource;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.activity.Attempt;
@@ -30,7 +30,7 @@ public record ReadSyncStatusHandler(KubernetesClients clients, GitRepositories r
   public ReadSyncStatus.Output read(ReadSyncStatus.Input input, Attempt attempt) {
     RemoteRepository repository = repositories.named(input.repository(), attempt.call().target());
     GitSource source =
-        new Controllers(clients.reading(attempt.call()))
+        new ControllerSearch(clients.reading(attempt.call()))
             .sourcesOf(input.kind(), input.namespace(), input.name()).stream()
                 .filter(
                     one ->

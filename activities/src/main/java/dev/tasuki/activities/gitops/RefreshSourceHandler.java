@@ -2,7 +2,7 @@ package dev.tasuki.activities.gitops;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.Controller;
-import dev.tasuki.activities.kubernetes.control.Controllers;
+import dev.tasuki.activities.kubernetes.control.ControllerSearch;
 import dev.tasuki.activities.kubernetes.control.GitSource;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.ObjectPlace;
@@ -45,7 +45,7 @@ public record RefreshSourceHandler(KubernetesClients clients)
 
   private ObjectPlace gitRepository(RefreshSource.Input input, Attempt attempt) {
     GitSource.Fetcher fetcher =
-        new Controllers(clients.reading(attempt.call()))
+        new ControllerSearch(clients.reading(attempt.call()))
             .sourcesOf(input.kind(), input.namespace(), input.name()).stream()
                 .map(GitSource::fetcher)
                 .findFirst()

@@ -7,7 +7,7 @@ import dev.tasuki.activities.git.RepositoryCopy;
 import dev.tasuki.activities.git.ShortHash;
 import dev.tasuki.activities.kubernetes.control.Control;
 import dev.tasuki.activities.kubernetes.control.Controller;
-import dev.tasuki.activities.kubernetes.control.Controllers;
+import dev.tasuki.activities.kubernetes.control.ControllerSearch;
 import dev.tasuki.activities.kubernetes.control.ControllersHandler;
 import dev.tasuki.activities.kubernetes.control.GitSource;
 import dev.tasuki.activities.outbound.OutsideText;
@@ -43,7 +43,7 @@ public record Tracer(
     String[] kindAndName = input.object().split("/", 2);
     JsonNode object =
         ControllersHandler.object(client, "", kindAndName[0], input.namespace(), kindAndName[1]);
-    Controllers controllers = new Controllers(client, input.argoNamespace());
+    ControllerSearch controllers = new ControllerSearch(client, input.argoNamespace());
     Control control = controllers.of(object, FaultyFields.pointer(input, object));
     Text notice = control.notice().orElse(Text.EMPTY);
     if (control.chain().isEmpty() || !control.chain().getFirst().deploys()) {

@@ -74,10 +74,13 @@ final class RunbookPagesTest {
 
   private static List<String> symptoms(CheckedRunbook runbook, PageLanguage language) {
     RunbookDefinition it = runbook.definition(language.code());
-    assertThat(it.symptoms()).as("symptoms of %s", it.id()).isNotEmpty();
+    // Nobody looks for a run that only tracks a temporary measure by a symptom.
+    List<String> symptoms =
+        it.symptoms().isEmpty() && it.temporary().isPresent() ? List.of(it.title()) : it.symptoms();
+    assertThat(symptoms).as("symptoms of %s", it.id()).isNotEmpty();
     return List.of(
         Objects.requireNonNull(ShippedFiles.folders().get(it.id())),
-        String.join(language.say("; ", "、"), it.symptoms()),
+        String.join(language.say("; ", "、"), symptoms),
         link(it.id(), language));
   }
 

@@ -56,7 +56,7 @@ class JapaneseOfRunsTest {
   /** Fakes speak as the systems that they simulate. */
   private static final Pattern PLAYS_OTHERS =
       Pattern.compile(
-          "/sandbox/(alert|aws|controlplane|kubernetes|recorded|slack|systems|scenario)/");
+          "/sandbox/((alert|aws|controlplane|git|kubernetes|recorded|slack|systems|scenario)/|process/GiteaServer)");
 
   /** Command lines, options, headers, queries, formats of times, patterns, markup and scripts. */
   private static final Pattern FOR_PROGRAMS =

@@ -83,7 +83,7 @@ class ArgocdSyncIT {
         () -> app.handlers().act(RollBackApplication.CONTRACT, app.backTo(4), app.attempt()),
         "chie");
     assertThat(app.handlers().look(SyncApplication.CONTRACT, app.sync("", false)).effects())
-        .anySatisfy(line -> assertThat(line).contains("refused as long as").contains("chie"));
+        .anySatisfy(line -> assertThat(line).contains("works only once").contains("chie"));
     assertThat(onCluster.sent()).isEmpty();
   }
 

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.catalogue.argocd.EndPause;
 import dev.tasuki.catalogue.argocd.PauseAutosync;
+import dev.tasuki.catalogue.argocd.RestoreAutosync;
 import dev.tasuki.catalogue.argocd.ResumeAutosync;
 import dev.tasuki.catalogue.argocd.RollBackApplication;
 import dev.tasuki.catalogue.argocd.SyncApplication;
 import dev.tasuki.catalogue.argocd.TerminateOperation;
+import dev.tasuki.catalogue.gitops.RefreshSource;
 import dev.tasuki.catalogue.kubernetes.ApplyObject;
 import dev.tasuki.catalogue.kubernetes.DecideCsr;
 import dev.tasuki.catalogue.kubernetes.DeleteObject;
@@ -250,6 +253,15 @@ class UntouchableIT {
         new Asked<>(
             ResumeAutosync.CONTRACT,
             (namespace, name) -> new ResumeAutosync.Input(name, namespace)),
+        new Asked<>(
+            EndPause.CONTRACT,
+            (namespace, name) -> new EndPause.Input(name, namespace, "", List.of())),
+        new Asked<>(
+            RestoreAutosync.CONTRACT,
+            (namespace, name) -> new RestoreAutosync.Input(name, namespace)),
+        new Asked<>(
+            RefreshSource.CONTRACT,
+            (namespace, name) -> new RefreshSource.Input("Application", namespace, name)),
         new Asked<>(
             SyncApplication.CONTRACT,
             (namespace, name) ->

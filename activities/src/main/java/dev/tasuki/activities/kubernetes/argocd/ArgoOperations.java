@@ -79,7 +79,7 @@ final class ArgoOperations {
     }
     List<Text> lines = new ArrayList<>(effects);
     if (!read.ended()) {
-      lines.add(Text.of("argocd.busy", read.operation()));
+      lines.add(Text.of("argocd.needs-end", read.operation()));
     }
     return Prepared.awaited(facts, lines, () -> ask(read, operation.get()), waiting);
   }

@@ -2,7 +2,7 @@ package dev.tasuki.activities.kubernetes.argocd;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.control.Control;
-import dev.tasuki.activities.kubernetes.control.Controllers;
+import dev.tasuki.activities.kubernetes.control.ControllerSearch;
 import dev.tasuki.activities.kubernetes.object.ObjectHandler;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.RunMark;
@@ -38,7 +38,7 @@ public record PauseAutosyncHandler(KubernetesClients clients)
           ours);
     }
     Optional<Control> against =
-        new Controllers(clients.reading(attempt.call()), input.namespace())
+        new ControllerSearch(clients.reading(attempt.call()), input.namespace())
             .againstPause(Json.mapper().valueToTree(read.object()));
     if (against.isPresent()) {
       throw new RunbookException(RunbookError.TARGET_INVALID, against.get().whyNoPause());

@@ -22,7 +22,7 @@ public record ControllersHandler(KubernetesClients clients)
   @Override
   public FindControllers.Output read(FindControllers.Input input, Attempt attempt) {
     KubernetesClient client = clients.reading(attempt.call());
-    Controllers controllers = new Controllers(client, input.argoNamespace());
+    ControllerSearch controllers = new ControllerSearch(client, input.argoNamespace());
     Control control =
         controllers.of(
             object(client, input.apiVersion(), input.kind(), input.namespace(), input.name()),

@@ -1,7 +1,7 @@
 package dev.tasuki.activities.kubernetes.object;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activities.kubernetes.control.Controllers;
+import dev.tasuki.activities.kubernetes.control.ControllerSearch;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.problem.RunbookException;
@@ -58,7 +58,7 @@ final class ControlNotices {
   }
 
   private List<Text> notices(OneObject object, GenericKubernetesResource found) {
-    Controllers controllers = new Controllers(clients.reading(attempt.call()));
+    ControllerSearch controllers = new ControllerSearch(clients.reading(attempt.call()));
     List<Text> notices =
         new ArrayList<>(
             changes.pointers().stream()

@@ -25,7 +25,7 @@ final class HandedBackMark {
   private final List<String> words;
 
   HandedBackMark(GenericKubernetesResource found, HelmFields helm, Attempt attempt) {
-    this.run = FieldPath.of(RunMark.of(attempt.call().run())).digest();
+    this.run = ManagedField.of(RunMark.of(attempt.call().run())).digest();
     this.helm = helm;
     List<String> written = List.of(Metadata.annotation(found, ANNOTATION).split(" ", -1));
     this.words = written.size() > 2 && written.getFirst().equals(run) ? written : List.of(run, "");

@@ -24,23 +24,23 @@ final class HelmFields {
   private static final Set<String> MANAGERS = Set.of("helm", "helm-controller");
 
   /** Helm's field manager is the name of its program, so another name is known by this field. */
-  private static final FieldPath RELEASE =
-      FieldPath.of("f:metadata", "f:annotations", "f:meta.helm.sh/release-name");
+  private static final ManagedField RELEASE =
+      ManagedField.of("f:metadata", "f:annotations", "f:meta.helm.sh/release-name");
 
   /** If Helm got one of these without having it in the chart, its next upgrade would reset it. */
-  private static final List<FieldPath> NEVER_NEW_TO_HELM =
+  private static final List<ManagedField> NEVER_NEW_TO_HELM =
       Stream.of("replicas", "paused", "minReadySeconds", "progressDeadlineSeconds", "strategy")
-          .map(name -> FieldPath.of("f:spec", "f:" + name))
+          .map(name -> ManagedField.of("f:spec", "f:" + name))
           .toList();
 
   private final JsonNode object;
   private final JsonNode helm;
-  private final Set<FieldPath> ofHelm;
+  private final Set<ManagedField> ofHelm;
 
   private HelmFields(JsonNode object, JsonNode helm) {
     this.object = object;
     this.helm = helm;
-    this.ofHelm = FieldPath.ownedBy(helm);
+    this.ofHelm = ManagedField.ownedBy(helm);
   }
 
   /** Empty unless Helm applies the object. */
@@ -57,7 +57,7 @@ final class HelmFields {
         && !entry.has("subresource")
         && !isTasuki(entry)
         && (MANAGERS.contains(entry.path("manager").asText())
-            || FieldPath.ownedBy(entry).contains(RELEASE));
+            || ManagedField.ownedBy(entry).contains(RELEASE));
   }
 
   String manager() {
@@ -74,7 +74,7 @@ final class HelmFields {
     return digests(
         entries(object).stream()
             .filter(entry -> isTasuki(entry) && isApply(entry))
-            .flatMap(entry -> FieldPath.ownedBy(entry).stream())
+            .flatMap(entry -> ManagedField.ownedBy(entry).stream())
             .filter(field -> ofHelm.contains(field) || before.contains(field.digest())));
   }
 
@@ -92,7 +92,7 @@ final class HelmFields {
   Optional<List<JsonNode>> handedBack(Set<String> before, boolean rollback) {
     // What took the place of a field of the chart must go when the chart brings that field back.
     boolean standsForChart = rollback || anyIsGone(before);
-    Set<FieldPath> toHelm = new LinkedHashSet<>(ofHelm);
+    Set<ManagedField> toHelm = new LinkedHashSet<>(ofHelm);
     List<JsonNode> entries = new ArrayList<>();
     boolean changed = false;
     for (JsonNode entry : entries(object)) {
@@ -102,9 +102,9 @@ final class HelmFields {
         }
         continue;
       }
-      Set<FieldPath> owned = FieldPath.ownedBy(entry);
-      Set<FieldPath> kept = new LinkedHashSet<>();
-      for (FieldPath field : owned) {
+      Set<ManagedField> owned = ManagedField.ownedBy(entry);
+      Set<ManagedField> kept = new LinkedHashSet<>();
+      for (ManagedField field : owned) {
         boolean wasHelms = ofHelm.contains(field) || before.contains(field.digest());
         // A later apply by Tasuki can only remove what it has added if it still owns that.
         if (field.isMarker() || isSection(field) || (isApply(entry) && !wasHelms)) {
@@ -114,7 +114,7 @@ final class HelmFields {
         if (wasHelms || (standsForChart && NEVER_NEW_TO_HELM.stream().noneMatch(field::isWithin))) {
           toHelm.add(field);
         }
-        Optional.of(FieldPath.of(field.steps().getFirst()))
+        Optional.of(ManagedField.of(field.steps().getFirst()))
             .filter(this::isSection)
             .ifPresent(kept::add);
       }
@@ -128,8 +128,8 @@ final class HelmFields {
   }
 
   private boolean anyIsGone(Set<String> before) {
-    Stream<FieldPath> owned =
-        entries(object).stream().flatMap(entry -> FieldPath.ownedBy(entry).stream());
+    Stream<ManagedField> owned =
+        entries(object).stream().flatMap(entry -> ManagedField.ownedBy(entry).stream());
     return !digests(owned).containsAll(before);
   }
 
@@ -137,18 +137,18 @@ final class HelmFields {
    * Whether it is a whole section, such as {@code spec} or {@code data}. Owning that conflicts with
    * nobody, and keeps the time of Tasuki's change on record for a diagnosis.
    */
-  private boolean isSection(FieldPath field) {
+  private boolean isSection(ManagedField field) {
     String name = field.steps().getFirst().substring("f:".length());
     return field.steps().size() == 1 && !name.equals("metadata") && object.path(name).isObject();
   }
 
-  private static Set<String> digests(Stream<FieldPath> fields) {
-    return fields.map(FieldPath::digest).collect(Collectors.toCollection(TreeSet::new));
+  private static Set<String> digests(Stream<ManagedField> fields) {
+    return fields.map(ManagedField::digest).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static JsonNode owning(JsonNode entry, Set<FieldPath> fields) {
+  private static JsonNode owning(JsonNode entry, Set<ManagedField> fields) {
     ObjectNode copy = entry.deepCopy();
-    return copy.set("fieldsV1", FieldPath.tree(fields));
+    return copy.set("fieldsV1", ManagedField.tree(fields));
   }
 
   private static List<JsonNode> entries(JsonNode object) {

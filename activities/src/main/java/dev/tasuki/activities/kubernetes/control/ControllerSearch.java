@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Finds out who else controls a field of an object, and who controls that controller in turn. */
-public final class Controllers {
+public final class ControllerSearch {
   private static final int LONGEST_CHAIN = 6;
   private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
   private static final Set<String> SCALABLE = Set.of("Deployment", "StatefulSet", "Rollout");
@@ -29,12 +29,12 @@ public final class Controllers {
   private final ControllerReads reads;
   private final String argoNamespace;
 
-  public Controllers(KubernetesClient client) {
+  public ControllerSearch(KubernetesClient client) {
     this(client, "argocd");
   }
 
   /** For a cluster whose Applications are looked for in this namespace first. */
-  public Controllers(KubernetesClient client, String argoNamespace) {
+  public ControllerSearch(KubernetesClient client, String argoNamespace) {
     this.reads = new ControllerReads(client);
     this.argoNamespace = argoNamespace;
   }
@@ -204,6 +204,10 @@ public final class Controllers {
   }
 
   private Optional<Controller> deployer(JsonNode object, String field) {
+    // No manifest has Tasuki's own markers, such as that of a restart.
+    if (field.contains("/tasuki.dev~1")) {
+      return Optional.empty();
+    }
     GenericKubernetesResource head = new GenericKubernetesResource();
     head.setMetadata(Json.convert(object.path("metadata"), ObjectMeta.class));
     ManagedBy by = ManagingTools.deployer(head);

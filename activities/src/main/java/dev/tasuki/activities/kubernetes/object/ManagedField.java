@@ -14,21 +14,21 @@ import java.util.Set;
  *
  * @param steps such as {@code f:spec}, {@code f:containers} and <code>k:{"name":"api"}</code>
  */
-record FieldPath(List<String> steps) {
+record ManagedField(List<String> steps) {
   private static final String ITSELF = ".";
   private static final int DIGITS = 8;
 
-  FieldPath {
+  ManagedField {
     steps = List.copyOf(steps);
   }
 
-  static FieldPath of(String... steps) {
-    return new FieldPath(List.of(steps));
+  static ManagedField of(String... steps) {
+    return new ManagedField(List.of(steps));
   }
 
   /** The fields that an entry of managedFields owns. */
-  static Set<FieldPath> ownedBy(JsonNode entry) {
-    Set<FieldPath> owned = new LinkedHashSet<>();
+  static Set<ManagedField> ownedBy(JsonNode entry) {
+    Set<ManagedField> owned = new LinkedHashSet<>();
     entry
         .path("fieldsV1")
         .properties()
@@ -36,7 +36,7 @@ record FieldPath(List<String> steps) {
     return owned;
   }
 
-  private static void collect(FieldPath path, JsonNode below, Set<FieldPath> owned) {
+  private static void collect(ManagedField path, JsonNode below, Set<ManagedField> owned) {
     if (below.isEmpty() || below.has(ITSELF)) {
       owned.add(path);
     }
@@ -44,16 +44,16 @@ record FieldPath(List<String> steps) {
       if (!inner.getKey().equals(ITSELF)) {
         List<String> longer = new ArrayList<>(path.steps);
         longer.add(inner.getKey());
-        collect(new FieldPath(longer), inner.getValue(), owned);
+        collect(new ManagedField(longer), inner.getValue(), owned);
       }
     }
   }
 
   /** These fields as an entry of managedFields writes them. */
-  static ObjectNode tree(Set<FieldPath> fields) {
+  static ObjectNode tree(Set<ManagedField> fields) {
     ObjectNode tree = Json.mapper().createObjectNode();
     fields.forEach(field -> field.nodeIn(tree));
-    for (FieldPath field : fields) {
+    for (ManagedField field : fields) {
       ObjectNode node = field.nodeIn(tree);
       if (!node.isEmpty()) {
         node.putObject(ITSELF);
@@ -71,7 +71,7 @@ record FieldPath(List<String> steps) {
   }
 
   /** Whether it is that field or a part of it. */
-  boolean isWithin(FieldPath other) {
+  boolean isWithin(ManagedField other) {
     return steps.size() >= other.steps.size()
         && steps.subList(0, other.steps.size()).equals(other.steps);
   }
