@@ -80,10 +80,7 @@ public final class FakeGitServer implements AutoCloseable {
       return Optional.empty();
     }
     if (request.path().endsWith("/git-receive-pack")) {
-      return Optional.of(
-          request.body().text().matches("(?s).*? 0{40} refs/.*")
-              ? "delete branches"
-              : "create branches");
+      return Optional.of(HostedGit.deletes(request) ? "delete branches" : "create branches");
     }
     if (request.path().endsWith("/merge")) {
       return Optional.of("merge pull-requests");

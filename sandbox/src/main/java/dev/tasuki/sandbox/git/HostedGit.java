@@ -1,11 +1,15 @@
 package dev.tasuki.sandbox.git;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.tasuki.sandbox.fake.Content;
+import dev.tasuki.sandbox.fake.LoopbackHttp.Request;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.eclipse.jgit.lib.Repository;
@@ -39,12 +43,12 @@ final class HostedGit {
     }
     if (call.is("POST .*/" + FETCH)) {
       try (UploadPack upload = upload()) {
-        upload.upload(body(), out, null);
+        upload.upload(body(call.http()), out, null);
       }
       return typed(FETCH + "-result", out);
     }
     ForgeCall.check(call.is("POST .*/" + PUSH), 404, "Not Found");
-    receive().receive(body(), out, null);
+    receive().receive(body(call.http()), out, null);
     return typed(PUSH + "-result", out);
   }
 
@@ -103,9 +107,18 @@ final class HostedGit {
     call.effect(verb, "branches", project, Repository.shortenRefName(command.getRefName()));
   }
 
-  private InputStream body() throws IOException {
-    InputStream raw = new ByteArrayInputStream(call.http().body().bytes());
-    return call.http().header("content-encoding").equals("gzip") ? new GZIPInputStream(raw) : raw;
+  /** Whether a push deletes a branch. */
+  static boolean deletes(Request push) {
+    try (InputStream commands = body(push)) {
+      return new String(commands.readAllBytes(), UTF_8).matches("(?s).*? 0{40} refs/.*");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static InputStream body(Request request) throws IOException {
+    InputStream raw = new ByteArrayInputStream(request.body().bytes());
+    return request.header("content-encoding").equals("gzip") ? new GZIPInputStream(raw) : raw;
   }
 
   private static Response typed(String type, ByteArrayOutputStream out) {

@@ -11,6 +11,11 @@ final class ScenarioRepository implements Closeable {
 
   private final FakeGitServer server = new FakeGitServer(FakeGitServer.Product.GITHUB);
 
+  static {
+    // The command line has no logger, of which JGit's first use would warn.
+    System.setProperty("slf4j.internal.verbosity", "ERROR");
+  }
+
   FakeGitServer server() {
     return server;
   }

@@ -73,6 +73,9 @@ final class GitActionsIT {
     on.approvedMerge();
     Stream.of(on.closeRequest(), on.deleteBranch()).forEach(GitStep::approve);
     assertThat(on.changesSent()).containsExactly("create branches", "open pull-requests");
+
+    Stream.of(on.closeRequest(), on.deleteBranch()).forEach(GitStep::act);
+    assertThat(on.changesSent()).endsWith("close pull-requests", "delete branches");
   }
 
   @OnEachServer
