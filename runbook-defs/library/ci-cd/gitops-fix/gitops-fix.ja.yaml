@@ -26,14 +26,14 @@ form.fields.value: 設定する値
 commit.title: 修正を新しいブランチにコミット
 request.title: プルリクエストを作成
 fix.title: 修正をマージ
-fix.gate: >-
-  ${vars.cause.summary.ja}${steps.trace.origin.ja} ${steps.commit.subject} を ${vars.fix.base} にマージし、${vars.deployer.kind}
-  ${vars.deployer.name} にデプロイさせますか？${steps.trace.note.ja}
+fix.gate: プルリクエスト ${steps.request.url} を ${vars.fix.base} にマージし、${vars.deployer.kind} ${vars.deployer.name} にデプロイさせますか？${vars.reasons.ja}
 soon.title: プルリクエストをマージできるか確認
 soon.status: ${result.summary.ja}
+tell.title: プルリクエストが待っているものをオーナーに通知
 reviewed.title: 必須のレビューとチェックを待機
 reviewed.status: ${result.summary.ja}
 stuck.message: ${steps.reviewed.summary.ja}${vars.proposed.object} は未修正です。
+needed.title: ブランチに修正がまだ必要なことを確認
 needed.message: ${steps.reviewed.summary.ja}何もマージしていません。
 merge.title: プルリクエストをマージ
 merge.undo: 修正をリバートすると、障害が再びデプロイされます。

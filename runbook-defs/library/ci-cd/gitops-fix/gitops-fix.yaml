@@ -95,11 +95,13 @@ act:
         action: git.open-pull-request
         with: { repository: "${vars.fix.repository}", base: "${vars.fix.base}", branch: "${vars.branch}", title: "${steps.commit.subject}",
                 body: "${vars.proposed.object} in ${vars.proposed.namespace} on ${target.name}, run ${run.id}.\n${steps.trace.origin.en}" }
+      - set:
+          reasons: translated([vars.cause.summary.en, steps.trace.origin.en, steps.trace.note.en].filter(s, s != "").join(" "))
       - id: fix
         title: Merge the fix
         gate: >-
-          ${vars.cause.summary.en} ${steps.trace.origin.en} Merge ${steps.commit.subject} into ${vars.fix.base}, for
-          ${vars.deployer.kind} ${vars.deployer.name} to deploy? ${steps.trace.note.en}
+          Merge the pull request ${steps.request.url} into ${vars.fix.base}, for ${vars.deployer.kind} ${vars.deployer.name} to deploy?
+          ${vars.reasons.en}
         guards:
           - memory-fits:
               { limitMi: '${vars.proposed.action == "raise-memory" ? int(quantity(vars.proposed.after)) / 1048576 : 0}', moreMi: 0 }
@@ -114,6 +116,7 @@ act:
             within: 2m
             on-timeout: continue
           - id: tell
+            title: Tell the owner what the pull request waits for
             when: steps.soon.state == "waiting"
             run: say-and-page
             with: { text: "${steps.soon.summary.en}", ja: "${steps.soon.summary.ja}" }
@@ -129,6 +132,7 @@ act:
             when: steps.reviewed.state in ["stuck", "closed"]
             finish: { outcome: handed-over, message: "${steps.reviewed.summary.en} ${vars.proposed.object} is not fixed." }
           - id: needed
+            title: The branch still needs the fix
             assert: steps.reviewed.state != "needless"
             message: ${steps.reviewed.summary.en} Nothing was merged.
           - id: merge

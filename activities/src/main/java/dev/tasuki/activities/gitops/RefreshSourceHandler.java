@@ -35,7 +35,7 @@ public record RefreshSourceHandler(KubernetesClients clients)
             ? Map.of("argocd.argoproj.io/refresh", "normal")
             : Map.of("reconcile.fluxcd.io/requestedAt", attempt.call().token());
     return Prepared.change(
-        Map.of(),
+        Map.of(RefreshSource.UID, read.getMetadata().getUid()),
         List.of(Text.of("gitops.refreshes", fetcher.shown())),
         () -> {
           var _ = place.merge(read, Map.of("metadata", Map.of("annotations", request)), "");

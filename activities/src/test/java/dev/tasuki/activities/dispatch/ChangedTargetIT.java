@@ -70,7 +70,10 @@ class ChangedTargetIT {
   private static final SortedMap<String, String> ON_A_REAL_CONTROL_PLANE =
       new TreeMap<>(
           Map.ofEntries(
+              Map.entry("argocd.end-pause", "ControllersIT"),
               Map.entry("argocd.pause-autosync", ARGO_CD),
+              Map.entry("argocd.restore-autosync", "ControllersIT"),
+              Map.entry("gitops.refresh", "ControllersIT"),
               Map.entry("argocd.resume-autosync", ARGO_CD),
               Map.entry("argocd.rollback", "ArgocdRollbackIT"),
               Map.entry("argocd.sync", ARGO_CD_SYNC),

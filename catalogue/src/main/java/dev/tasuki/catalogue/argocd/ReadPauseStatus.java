@@ -3,8 +3,8 @@ package dev.tasuki.catalogue.argocd;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.Preset;
-import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.gitops.TraceFault;
@@ -25,8 +25,13 @@ public final class ReadPauseStatus {
   private ReadPauseStatus() {}
 
   public record Input(
-      @SameAs(SyncApplication.Input.class) String application,
-      @SameAs(SyncApplication.Input.class) String namespace,
+      @Describe(value = "Name of the Application.", example = "shop")
+          @Bounds(pattern = Patterns.NAME)
+          String application,
+      @Describe(value = "Namespace of the Application.", example = "argocd")
+          @Preset("argocd")
+          @Bounds(pattern = Patterns.DNS_LABEL)
+          String namespace,
       @Describe(
               value =
                   "The revision at the pause; empty for the one that the Application has noted.",

@@ -32,7 +32,7 @@ public final class CommitFix {
   public record Input(
       @Describe(value = "The repository, as tasuki.yml names it.", example = "deploy")
           @Targets
-          @Bounds(pattern = "[a-z0-9][-a-z0-9]{0,62}")
+          @Bounds(pattern = GitContracts.REPOSITORY_NAME)
           String repository,
       @Describe(value = "The branch that is deployed.", example = "main")
           @Targets

@@ -9,6 +9,7 @@ import java.time.Duration;
 
 /** What the contracts on repositories have in common. */
 public final class GitContracts {
+  public static final String REPOSITORY_NAME = "[a-z0-9][-a-z0-9]{0,62}";
   public static final String HASH = "[0-9a-f]{40}";
   public static final String BRANCH = "[A-Za-z0-9_][-A-Za-z0-9_./+]{0,199}";
 

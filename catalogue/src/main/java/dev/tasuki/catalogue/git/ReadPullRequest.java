@@ -8,8 +8,8 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 
 /** {@code git.pull-request}: whether the pull request of a branch can be merged. */
 public final class ReadPullRequest {
-  public static final ActionContract<GitContracts.Branches, Output> CONTRACT =
-      ActionContract.read("git.pull-request", GitContracts.Branches.class, Output.class)
+  public static final ActionContract<Input, Output> CONTRACT =
+      ActionContract.read("git.pull-request", Input.class, Output.class)
           .summary("Reads whether a pull request can be merged, and what it waits for.")
           .timing(GitContracts.READING)
           .integration("Git server: read the repository and its pull requests")
@@ -17,6 +17,19 @@ public final class ReadPullRequest {
           .build();
 
   private ReadPullRequest() {}
+
+  public record Input(
+      @Describe(value = "The repository, as tasuki.yml names it.", example = "deploy")
+          @Bounds(pattern = GitContracts.REPOSITORY_NAME)
+          String repository,
+      @Describe(value = "The branch that is deployed.", example = "main")
+          @Bounds(pattern = GitContracts.BRANCH)
+          String base,
+      @Describe(
+              value = "The branch of the fix; it begins with `tasuki/`.",
+              example = "tasuki/fix-api")
+          @Bounds(pattern = GitContracts.OWN_BRANCH)
+          String branch) {}
 
   @TypeName("git.ReadPullRequest.Output")
   public record Output(

@@ -3,10 +3,11 @@ package dev.tasuki.catalogue.gitops;
 import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.git.CommitFix;
 import dev.tasuki.catalogue.git.GitContracts;
+import dev.tasuki.catalogue.git.ReadPullRequest;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 
 /** {@code gitops.status}: whether a commit, or a later one that contains it, has arrived. */
@@ -21,11 +22,14 @@ public final class ReadSyncStatus {
   private ReadSyncStatus() {}
 
   public record Input(
-      @SameAs(RefreshSource.Input.class) String kind,
-      @SameAs(RefreshSource.Input.class) String namespace,
-      @SameAs(RefreshSource.Input.class) String name,
-      @SameAs(CommitFix.Input.class) String repository,
-      @SameAs(CommitFix.Input.class) String base,
+      @Describe(value = "`Application`, `Kustomization` or `HelmRelease`.", example = "Application")
+          @Bounds(pattern = RefreshSource.KINDS)
+          String kind,
+      @Describe(value = "Its namespace.", example = "argocd") @Bounds(pattern = Patterns.DNS_LABEL)
+          String namespace,
+      @Describe(value = "Its name.", example = "shop") @Bounds(pattern = Patterns.NAME) String name,
+      @SameAs(ReadPullRequest.Input.class) String repository,
+      @SameAs(ReadPullRequest.Input.class) String base,
       @Describe(
               value = "The hash of the commit.",
               example = "5be3d10c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b")

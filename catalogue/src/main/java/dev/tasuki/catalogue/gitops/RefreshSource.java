@@ -14,6 +14,11 @@ import dev.tasuki.catalogue.git.GitContracts;
  * controller would not start by itself.
  */
 public final class RefreshSource {
+  /** Approval fact: UID of the Application or GitRepository that is asked. */
+  public static final String UID = "uid";
+
+  static final String KINDS = "Application|Kustomization|HelmRelease";
+
   public static final ActionContract<Input, GitContracts.Changed> CONTRACT =
       ActionContract.change("gitops.refresh", Input.class, GitContracts.Changed.class)
           .summary("Asks Argo CD or Flux to look for new commits now.")
@@ -25,6 +30,7 @@ public final class RefreshSource {
           .rbac("helm.toolkit.fluxcd.io", "helmreleases", "get")
           .rbac("kustomize.toolkit.fluxcd.io", "kustomizations", "get")
           .rbac("source.toolkit.fluxcd.io", "gitrepositories", "get", "patch")
+          .approvalRestsOn(UID)
           .manual("argocd app get ${input.namespace}/${input.name} --refresh")
           .build();
 
@@ -33,7 +39,7 @@ public final class RefreshSource {
   public record Input(
       @Describe(value = "`Application`, `Kustomization` or `HelmRelease`.", example = "Application")
           @Targets
-          @Bounds(pattern = "Application|Kustomization|HelmRelease")
+          @Bounds(pattern = KINDS)
           String kind,
       @Describe(value = "Its namespace.", example = "argocd")
           @Targets

@@ -133,7 +133,12 @@ public final class TraceFault {
           String repository,
       @Describe(value = "The branch that is deployed.", example = "main") @Bounds(max = "200")
           String base,
-      @SameAs(CommitFix.Input.class) String revert,
+      @Describe(
+              value = "The commit to revert; empty to set a value.",
+              example = "286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b")
+          @Preset("")
+          @Bounds(max = "40")
+          String revert,
       @SameAs(CommitFix.Input.class) String file,
       @SameAs(CommitFix.Input.class) String field,
       @SameAs(CommitFix.Input.class) String from,

@@ -139,7 +139,10 @@ class ContractsTest {
           assertThat(facts.manual()).isNotEmpty();
           if (facts.risk().changes()) {
             assertThat(timing.heartbeat()).isLessThanOrEqualTo(Duration.ofSeconds(10));
-            assertThat(timing.request()).isLessThanOrEqualTo(Duration.ofSeconds(10));
+            // A server may break a merge off half way when its client hangs up.
+            assertThat(timing.request())
+                .isLessThanOrEqualTo(
+                    Duration.ofSeconds(facts.action().equals("git.merge") ? 30 : 10));
             if (contract(facts).place() != TargetKind.NONE) {
               assertThat(facts.schema().targetFields()).isNotEmpty();
               assertThat(facts.approvalFacts()).isNotEmpty();

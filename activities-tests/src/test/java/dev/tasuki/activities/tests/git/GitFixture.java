@@ -151,8 +151,8 @@ final class GitFixture implements AutoCloseable {
     return step(DeleteBranch.CONTRACT, branches());
   }
 
-  GitStep<GitContracts.Branches, ReadPullRequest.Output> read() {
-    return step(ReadPullRequest.CONTRACT, branches());
+  GitStep<ReadPullRequest.Input, ReadPullRequest.Output> read() {
+    return step(ReadPullRequest.CONTRACT, new ReadPullRequest.Input("deploy", base, BRANCH));
   }
 
   /** Commits the revert and opens its pull request. Returns the merge, which is approved. */

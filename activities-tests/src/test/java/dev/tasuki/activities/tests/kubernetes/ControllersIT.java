@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.argocd.PauseAutosync;
 import dev.tasuki.catalogue.argocd.ReadPauseStatus;
 import dev.tasuki.catalogue.argocd.RestoreAutosync;
 import dev.tasuki.catalogue.gitops.FindControllers;
+import dev.tasuki.catalogue.gitops.RefreshSource;
 import dev.tasuki.catalogue.gitops.TraceFault;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
@@ -15,6 +16,7 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +43,8 @@ class ControllersIT {
                 PauseAutosync.CONTRACT,
                 EndPause.CONTRACT,
                 RestoreAutosync.CONTRACT,
-                ReadPauseStatus.CONTRACT);
+                ReadPauseStatus.CONTRACT,
+                RefreshSource.CONTRACT);
     shop.deployment("api", 1);
   }
 
@@ -274,6 +277,29 @@ class ControllersIT {
     compared("ccc333");
 
     assertThat(endPause().on()).isFalse();
+    assertThat(automated()).containsEntry("enabled", false);
+  }
+
+  @Test
+  void nothingIsDoneToAnotherApplicationOfTheSameName() {
+    deployedByArgo("{ prune: true }");
+    pause();
+    compared("ccc333");
+    RealAttempt ofAnother =
+        RealAttempt.approved(new TreeMap<>(Map.of(PauseAutosync.UID, "another")));
+    RefreshSource.Input refresh = new RefreshSource.Input("Application", shop.namespace(), APP);
+
+    Refusals.assertStale(
+        () ->
+            handlers.act(
+                EndPause.CONTRACT,
+                new EndPause.Input(APP, shop.namespace(), "ccc333", List.of()),
+                ofAnother),
+        "another");
+    Refusals.assertStale(() -> handlers.act(RefreshSource.CONTRACT, refresh, ofAnother), "another");
+    handlers.act(RefreshSource.CONTRACT, refresh);
+    assertThat(argo.now(APP).getMetadata().getAnnotations())
+        .containsEntry("argocd.argoproj.io/refresh", "normal");
     assertThat(automated()).containsEntry("enabled", false);
   }
 }

@@ -3,7 +3,6 @@ package dev.tasuki.activities.git.pull;
 import dev.tasuki.activities.git.GitRepositories;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
-import dev.tasuki.catalogue.ActionContract;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.git.ReadPullRequest;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
@@ -11,16 +10,13 @@ import java.util.Locale;
 
 /** Tells whether a pull request can be merged. */
 public record ReadPullRequestHandler(GitRepositories repositories)
-    implements ReadingHandler<GitContracts.Branches, ReadPullRequest.Output> {
+    implements ReadingHandler<ReadPullRequest.Input, ReadPullRequest.Output> {
   @Override
-  public ActionContract<GitContracts.Branches, ReadPullRequest.Output> contract() {
-    return ReadPullRequest.CONTRACT;
-  }
-
-  @Override
-  public ReadPullRequest.Output read(GitContracts.Branches input, Attempt attempt) {
+  public ReadPullRequest.Output read(ReadPullRequest.Input input, Attempt attempt) {
     MergeState state =
-        MergeState.of(repositories.named(input.repository(), attempt.call().target()), input);
+        MergeState.of(
+            repositories.named(input.repository(), attempt.call().target()),
+            new GitContracts.Branches(input.repository(), input.base(), input.branch()));
     return new ReadPullRequest.Output(
         state.standing().name().toLowerCase(Locale.ROOT), Bilingual.of(state.summary()));
   }
