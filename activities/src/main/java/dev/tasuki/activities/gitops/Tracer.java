@@ -8,8 +8,8 @@ import dev.tasuki.activities.git.ShortHash;
 import dev.tasuki.activities.kubernetes.control.Control;
 import dev.tasuki.activities.kubernetes.control.Controller;
 import dev.tasuki.activities.kubernetes.control.ControllerSearch;
-import dev.tasuki.activities.kubernetes.control.ControllersHandler;
 import dev.tasuki.activities.kubernetes.control.GitSource;
+import dev.tasuki.activities.kubernetes.control.NamedObject;
 import dev.tasuki.activities.outbound.OutsideText;
 import dev.tasuki.catalogue.git.GitContracts;
 import dev.tasuki.catalogue.gitops.TraceFault;
@@ -42,7 +42,7 @@ public record Tracer(
   public TraceFault.Output trace(TraceFault.Input input, boolean withGit) {
     String[] kindAndName = input.object().split("/", 2);
     JsonNode object =
-        ControllersHandler.object(client, "", kindAndName[0], input.namespace(), kindAndName[1]);
+        NamedObject.read(client, "", kindAndName[0], input.namespace(), kindAndName[1]);
     ControllerSearch controllers = new ControllerSearch(client, input.argoNamespace());
     Control control = controllers.of(object, FaultyFields.pointer(input, object));
     Text notice = control.notice().orElse(Text.EMPTY);

@@ -1,16 +1,10 @@
 package dev.tasuki.activities.kubernetes.control;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activities.kubernetes.read.ApiPaths;
-import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.gitops.FindControllers;
-import dev.tasuki.catalogue.kubernetes.ReviewedKinds;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
-import dev.tasuki.problem.RunbookError;
-import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
@@ -25,7 +19,8 @@ public record ControllersHandler(KubernetesClients clients)
     ControllerSearch controllers = new ControllerSearch(client, input.argoNamespace());
     Control control =
         controllers.of(
-            object(client, input.apiVersion(), input.kind(), input.namespace(), input.name()),
+            NamedObject.read(
+                client, input.apiVersion(), input.kind(), input.namespace(), input.name()),
             input.field());
     Optional<Controller> first = control.chain().stream().findFirst();
     Optional<Control> againstPause =
@@ -47,29 +42,5 @@ public record ControllersHandler(KubernetesClients clients)
                 Stream.concat(
                         control.notice().stream(), againstPause.map(Control::whyNoPause).stream())
                     .toList())));
-  }
-
-  /**
-   * An object of any kind.
-   *
-   * @param apiVersion empty for a kind of Kubernetes itself
-   */
-  public static JsonNode object(
-      KubernetesClient client, String apiVersion, String kind, String namespace, String name) {
-    String version =
-        apiVersion.isEmpty()
-            ? ReviewedKinds.find(kind)
-                .orElseThrow(
-                    () ->
-                        new RunbookException(
-                            RunbookError.INPUT_INVALID, Text.of("control.needs-version", kind)))
-                .apiVersion()
-            : apiVersion;
-    return new ObjectReads(client)
-        .get(ApiPaths.definition(client, version, kind), namespace, name)
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.TARGET_NOT_FOUND, Text.of("control.no-object", kind, name)));
   }
 }
