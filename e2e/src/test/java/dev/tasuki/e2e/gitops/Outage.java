@@ -28,6 +28,7 @@ final class Outage {
           "Nobody knows whether",
           "pause that before",
           "No longer in Git: Job",
+          "is Synced. If that is OutOfSync",
           "spec.revisionHistoryLimit",
           "spec.strategy");
 
@@ -123,8 +124,11 @@ final class Outage {
   /** Approves. A run that says that it is done must leave a shop that serves. */
   void finish(RunView asking) {
     RunView run = onCall.approveToTheEnd(asking);
-    assertThat(run.state()).as(run.now()).isEqualTo(RunState.DONE);
-    assertThat(shop.servesNextCustomer()).as("customers are served after: %s", run.now()).isTrue();
+    boolean served = shop.servesNextCustomer();
+    assertThat(run.state())
+        .as("%s (customers are served: %s)", run.now(), served)
+        .isEqualTo(RunState.DONE);
+    assertThat(served).as("customers are served after: %s", run.now()).isTrue();
   }
 
   /** From now on the shop must have the value that it had before the fault, or a raised limit. */
@@ -133,7 +137,8 @@ final class Outage {
         .change()
         .keySet()
         .forEach(key -> values.put(key, Objects.requireNonNull(ShopFiles.FIRST.get(key))));
-    if (fault == ShopFault.RAISE || fault == ShopFault.MEMORY && deployer instanceof HelmDeployer) {
+    if (fault == ShopFault.RAISE
+        || (fault == ShopFault.MEMORY && deployer instanceof HelmDeployer)) {
       String limit = Objects.requireNonNull(shop.values().get("limit"));
       assertThat(Integer.parseInt(limit.replace("Mi", ""))).isBetween(34, 96);
       values.put("limit", limit);
