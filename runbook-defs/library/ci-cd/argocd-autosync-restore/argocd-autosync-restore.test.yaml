@@ -30,13 +30,13 @@ cases:
     expect:
       outcome: done
       asked: []
-      ran: [commit, request, rounds.0/round/remind/say, rounds.0/round/refresh, rounds.0/round/resume]
+      ran: [commit, request, rounds.0/round/remind, rounds.0/round/refresh, rounds.0/round/resume]
       inputs: { rounds.0/round/resume: { revision: 5be3d10, objects: [Deployment/api] } }
 
   - name: the owner is reminded again on the next day
     answers:
       rounds.0/round/git: { state: faulty }
-    expect: { outcome: done, states: { rounds.1/round/remind/say: done } }
+    expect: { outcome: done, states: { rounds.1/round/remind: done } }
 
   - name: a sync that would change another object needs a new approval
     answers:
@@ -88,4 +88,10 @@ cases:
       git: { error: denied }
     responders:
       - { at: rounds.0/round/git, by: taro, choose: abort, reason: we resume it ourselves }
-    expect: { outcome: aborted, ran: [commit, request, rounds.0/round/remind/say], undone: [] }
+    expect: { outcome: aborted, ran: [commit, request, rounds.0/round/remind], undone: [] }
+
+  - name: a pause that nobody ends in four weeks is handed over
+    params: { every: 1d }
+    answers:
+      git: { state: faulty }
+    expect: { outcome: handed-over, message: after four weeks, states: { rounds.6/round/remind: done } }

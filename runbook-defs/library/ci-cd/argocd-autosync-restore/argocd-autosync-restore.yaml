@@ -19,7 +19,7 @@ parameters:
   revision: { type: string, default: "", max: 128, description: The revision at the pause; empty for the one that the Application has noted }
   object: { type: string, default: "", max: 320, description: "The object that was fixed in the cluster, such as Deployment/api" }
   fix: { type: text, default: "", max: 2400, description: "The fix in Git as JSON, as git.trace gives it; empty for none" }
-  every: { type: duration, default: 1m, min: 5s, max: 1h, description: How often Git is checked }
+  every: { type: duration, default: 1m, min: 5s, max: 1d, description: How often Git is checked }
 triggers:
   - source: any
     when: alert.failure == "argocd-autosync-off"

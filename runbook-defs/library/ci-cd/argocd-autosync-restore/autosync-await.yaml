@@ -8,7 +8,7 @@ parameters:
   object: { type: string, description: The object that was fixed in the cluster }
   fix: { type: text, max: 2400, description: The fix in Git as JSON }
   request: { type: string, description: The address of its pull request; empty for none }
-  every: { type: duration, min: 5s, max: 1h, description: How often Git is checked }
+  every: { type: duration, min: 5s, max: 1d, description: How often Git is checked }
   within: { type: duration, min: 1h, max: 14d, description: The time until the next reminder }
 steps:
   - set:
@@ -16,7 +16,11 @@ steps:
         translated(params.request == ""
         ? fill("The auto-sync of {0} on {1} is paused, so no release arrives. Correct the fault in Git to end the pause.", params.application, target.name)
         : fill("The auto-sync of {0} on {1} is paused, so no release arrives. To end the pause, merge {2}", params.application, target.name, params.request))
-  - { id: remind, title: Remind the owner, run: say-and-page, with: { text: "${vars.reminder.en}", ja: "${vars.reminder.ja}" } }
+  - id: remind
+    title: Remind the owner
+    action: people.notify
+    with: { to: ["@owner"], text: "${vars.reminder.en}", ja: "${vars.reminder.ja}" }
+    on-failure: continue
   - id: git
     title: Wait until Git no longer has the fault
     action: argocd.pause-status

@@ -49,7 +49,7 @@ cases:
     answers:
       soon: { state: waiting, summary: { en: The pull request waits for approving reviews. } }
       reviewed: [{ state: waiting }, { state: waiting }, { state: ready }]
-    expect: { outcome: done, asked: [fix], ran: [commit, request, tell/say, merge, refresh] }
+    expect: { outcome: done, asked: [fix], ran: [commit, request, tell, merge, refresh] }
 
   - name: a denial closes the pull request and deletes the branch
     responders:
@@ -116,3 +116,48 @@ cases:
       - { at: fix, by: hanako, approve: true }
       - { at: fix, by: taro, choose: abort, reason: the guard holds the run }
     expect: { outcome: aborted, ran: [commit, request], undone: [request, commit] }
+
+  - name: the pods of a DaemonSet are restarted for a reverted setting
+    answers:
+      why:
+        causes:
+          - { kind: config-changed, related: true, object: ConfigMap/api, managedBy: { tool: flux, name: shop },
+              fix: { action: set-field, namespace: shop, object: ConfigMap/api, field: /data/PORT, thenRestart: DaemonSet/api } }
+      after: { observed: true, release: { revision: 41 } }
+      kubernetes.restart: {}
+    more-responders:
+      - { at: restart, by: hanako, approve: true }
+    expect: { outcome: done, ran: [commit, request, merge, refresh, restart/daemonSet] }
+
+  - name: the pods of a StatefulSet are restarted for a reverted setting
+    answers:
+      why:
+        causes:
+          - { kind: config-changed, related: true, object: ConfigMap/api, managedBy: { tool: flux, name: shop },
+              fix: { action: set-field, namespace: shop, object: ConfigMap/api, field: /data/PORT, thenRestart: StatefulSet/api } }
+      after: { observed: true, release: { revision: 41 } }
+      kubernetes.restart: {}
+      seen: { observed: true, blocking: [{ name: api-2, uid: u2 }] }
+    more-responders:
+      - { at: restart, by: hanako, approve: true }
+      - { at: settle/unblock, by: hanako, approve: true }
+    expect: { outcome: done, ran: [commit, request, merge, refresh, restart/statefulSet, settle/unblock.0/delete] }
+
+  - name: an earlier image that is gone from ECR is not reverted to
+    answers:
+      before: { release: { previousImages: ["111122223333.dkr.ecr.eu-west-1.amazonaws.com/shop/api:1.7"] } }
+      ecr: { error: not-found }
+    responders: []
+    expect: { outcome: refused, message: no longer in ECR, ran: [] }
+
+  - name: an Application without auto-sync is synced after an approval of its own
+    answers:
+      trace:
+        { way: git, deployer: { kind: Application, namespace: argocd, name: shop }, fix: { repository: deploy, base: main, revert: 286a068c1f0e4d5b9a7c3e2f1d0b8a6c4e2f0a1b } }
+      fetched: { seen: true }
+      app: { status: { sync: { status: OutOfSync, revision: 5be3d10 } } }
+      synced/sync/before: {}
+      synced/sync/healthy: { status: { sync: { status: Synced }, health: { status: Healthy } } }
+    more-responders:
+      - { at: synced/sync/mend, by: hanako, approve: true }
+    expect: { outcome: done, inputs: { synced/sync/sync: { application: shop, revision: 5be3d10 } } }

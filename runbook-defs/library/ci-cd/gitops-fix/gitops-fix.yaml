@@ -118,8 +118,9 @@ act:
           - id: tell
             title: Tell the owner what the pull request waits for
             when: steps.soon.state == "waiting"
-            run: say-and-page
-            with: { text: "${steps.soon.summary.en}", ja: "${steps.soon.summary.ja}" }
+            action: people.notify
+            with: { to: ["@owner"], text: "${steps.soon.summary.en}", ja: "${steps.soon.summary.ja}" }
+            on-failure: continue
           - id: reviewed
             title: Wait for the required reviews and checks
             action: git.pull-request

@@ -80,3 +80,10 @@ cases:
     answers:
       why: { finding: { en: Pod/api-1 does not exist } }
     expect: { outcome: no-action, message: does not exist, ran: [] }
+  - name: a release from a declared repository goes to gitops-fix
+    answers:
+      kubernetes.workload:
+        { workload: Deployment/api, failing: 1, managedBy: { tool: argocd, name: shop }, fault: { pod: api-2, container: api, status: ImagePullBackOff } }
+      why: { workload: Deployment/api, causes: [{ kind: image-missing, workload: Deployment/api, fix: { action: roll-back, toRevision: 3 } }] }
+      trace: { way: git }
+    expect: { outcome: handed-over, states: { inGit: done }, ran: [] }

@@ -346,3 +346,8 @@ cases:
     answers: { kubernetes.recovery: { remains: true } }
     responders: [{ at: raise, by: hanako, approve: true }]
     expect: { outcome: handed-over, message: did not remove the harm, ran: [memory/deployment] }
+
+  - name: an init container is handed over
+    answers:
+      find: { workload: Deployment/api, namespace: shop, fault: { pod: api-1, container: api, init: true, ended: OOMKilled, memoryLimitBytes: 268435456 } }
+    expect: { outcome: handed-over, message: at their source, ran: [] }

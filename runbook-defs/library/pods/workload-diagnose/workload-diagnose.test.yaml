@@ -482,3 +482,9 @@ cases:
   - name: a slow node goes to the runbook that retires it
     answers: { why: { causes: [{ kind: node-slow, object: Node/n1, related: true, fix: { action: manual } }] } }
     expect: { outcome: handed-over, ran: [], states: { slowNode: done } }
+
+  - name: a fault that Git no longer has goes to argocd-sync-recover
+    answers:
+      why: { causes: [{ related: true, kind: release, managedBy: { tool: argocd, name: shop }, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
+      trace: { way: corrected, note: { en: The branch main no longer has the fault. } }
+    expect: { outcome: handed-over, message: no longer has the fault, states: { unsynced: done }, ran: [] }

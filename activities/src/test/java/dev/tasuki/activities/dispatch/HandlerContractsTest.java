@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,6 +44,11 @@ class HandlerContractsTest {
         case ValueType.Listing list ->
             example.put(input.name(), List.of(list.of() instanceof ValueType.Int ? 1L : "one"));
         case ValueType.Mapping map -> example.put(input.name(), new TreeMap<String, Object>());
+        case ValueType.Structure structure ->
+            example.put(
+                input.name(),
+                structure.fields().stream()
+                    .collect(Collectors.toMap(field -> field.name(), _ -> "")));
         case ValueType other -> example.put(input.name(), input.example());
       }
     }

@@ -42,6 +42,9 @@ public record ErrorEvidence(
   /** A rollout, or the kubelet's update of a mounted file, takes effect within this time. */
   private static final Duration TAKES_EFFECT = Duration.ofMinutes(10);
 
+  /** An error that has not been logged for this long has ceased. */
+  private static final Duration CEASED = Duration.ofSeconds(20);
+
   List<ErrorLine> errors() {
     return Stream.concat(own.stream(), outgoing.stream().flatMap(call -> call.errors().stream()))
         .toList();
@@ -63,13 +66,22 @@ public record ErrorEvidence(
   }
 
   private boolean callersFailSince(Instant change) {
-    return incoming.stream()
-        .filter(
-            call ->
-                call.failsWith(ErrorKind.ANSWER)
-                    || ErrorLine.count(call.errors()) >= ErrorLine.TELLING)
-        .flatMap(call -> call.errors().stream())
-        .anyMatch(error -> !isUsual(error, change));
+    List<ErrorLine> errors =
+        incoming.stream()
+            .filter(
+                call ->
+                    call.failsWith(ErrorKind.ANSWER)
+                        || ErrorLine.count(call.errors()) >= ErrorLine.TELLING)
+            .flatMap(call -> call.errors().stream())
+            .toList();
+    // After a fix, the old pods cause errors of new kinds until they are gone.
+    boolean failedBefore = errors.stream().anyMatch(error -> error.since().isBefore(change));
+    return errors.stream()
+        .anyMatch(error -> !isUsual(error, change) && !(failedBefore && hasCeased(error)));
+  }
+
+  private boolean hasCeased(ErrorLine error) {
+    return error.at().plus(CEASED).isBefore(situation.now());
   }
 
   /**
