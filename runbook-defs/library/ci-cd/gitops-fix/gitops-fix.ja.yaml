@@ -32,7 +32,7 @@ soon.status: ${result.summary.ja}
 tell.title: プルリクエストが待っているものをオーナーに通知
 reviewed.title: 必須のレビューとチェックを待機
 reviewed.status: ${result.summary.ja}
-stuck.message: ${steps.reviewed.summary.ja}${vars.proposed.object} は未修正です。
+stuck.message: ${steps.reviewed.summary.ja}${vars.object} は未修正です。
 needed.title: ブランチに修正がまだ必要なことを確認
 needed.message: ${steps.reviewed.summary.ja}何もマージしていません。
 merge.title: プルリクエストをマージ
@@ -42,4 +42,4 @@ after.title: 修正で Pod が入れ替わるか確認
 restart.gate: 修正は同期されましたが、${vars.changed} の Pod は古い値のままです。再起動しますか？
 again.title: 原因の解消を確認
 again.status: ${result.finding.ja}
-fixed.message: ${vars.proposed.object} の修正をマージし、同期しました（${steps.request.url}）。${steps.harm.summary.ja}
+fixed.message: ${vars.object} の修正をマージし、同期しました（${steps.request.url}）。${steps.harm.summary.ja}

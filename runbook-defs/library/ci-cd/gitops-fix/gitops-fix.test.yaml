@@ -161,3 +161,14 @@ cases:
     more-responders:
       - { at: synced/sync/mend, by: hanako, approve: true }
     expect: { outcome: done, inputs: { synced/sync/sync: { application: shop, revision: 5be3d10 } } }
+
+  - name: an edit of a ConfigMap is reverted although the cluster does not know the earlier value
+    answers:
+      why:
+        causes:
+          - { kind: config-changed, related: true, namespace: shop, object: ConfigMap/edge, workload: Deployment/edge,
+              managedBy: { tool: argocd, name: shop }, fix: { action: manual } }
+    expect:
+      outcome: done
+      ran: [commit, request, merge, refresh]
+      inputs: { trace: { namespace: shop, object: ConfigMap/edge, action: set-field, field: /data }, after: { of: Deployment/edge } }

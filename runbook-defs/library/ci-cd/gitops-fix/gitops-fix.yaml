@@ -35,17 +35,22 @@ preflight:
   - set:
       deployed: >-
         steps.why.causes.filter(c, c.related && params.only in ["", c.object, c.fix.object] && c.managedBy.tool in ["argocd", "flux"]
-        && c.fix.action in ["roll-back", "set-field", "raise-memory", "raise-cpu", "raise-quota"])
+        && (c.fix.action in ["roll-back", "set-field", "raise-memory", "raise-cpu", "raise-quota"]
+        || c.kind == "config-changed" && c.object.startsWith("ConfigMap/")))
   - id: nothing
     when: size(vars.deployed) == 0
     finish: { outcome: handed-over, message: "${steps.why.finding.en} No cause was found that a commit would fix.",
               next: workload-diagnose, with: { namespace: "${params.namespace}", workload: "${params.workload}" } }
   - set: { cause: "vars.deployed[0]", proposed: "vars.deployed[0].fix" }
+  - set:
+      home: listed(vars.proposed.namespace, vars.cause.namespace)
+      object: listed(vars.proposed.object, vars.cause.object)
+      wholeData: vars.proposed.action == "manual"   # only Git knows what that ConfigMap held before
   - id: trace
     title: Find the commit, and how to fix it in Git
     action: git.trace
-    with: { namespace: "${vars.proposed.namespace}", object: "${vars.proposed.object}", action: "${vars.proposed.action}",
-            field: "${vars.proposed.field}", container: "${vars.proposed.container}", toRevision: "${vars.proposed.toRevision}",
+    with: { namespace: "${vars.home}", object: "${vars.object}", action: '${vars.wholeData ? "set-field" : vars.proposed.action}',
+            field: '${vars.wholeData ? "/data" : vars.proposed.field}', container: "${vars.proposed.container}", toRevision: "${vars.proposed.toRevision}",
             value: "${vars.proposed.after}", argoNamespace: "${params.argoNamespace}" }
     evidence: The faulty commit and the planned fix
 
@@ -58,12 +63,14 @@ decide:
       deployer: steps.trace.deployer
       branch: '"tasuki/" + uuid(run.id + string(run.started))'
       ofPods: vars.proposed.action in ["roll-back", "raise-memory", "raise-cpu"]
-      changed: 'vars.proposed.action in ["roll-back", "raise-memory", "raise-cpu"] ? vars.proposed.object : vars.proposed.thenRestart'
+      changed: >-
+        vars.proposed.action in ["roll-back", "raise-memory", "raise-cpu"] ? vars.object
+        : vars.wholeData && vars.cause.workload.matches("^(Deployment|StatefulSet|DaemonSet)/") ? vars.cause.workload : vars.proposed.thenRestart
   - id: before
     title: Read the workload, its pods and its releases
     when: vars.changed != ""
     action: kubernetes.workload
-    with: { namespace: "${vars.proposed.namespace}", of: "${vars.changed}", toRevision: "${vars.proposed.toRevision}" }
+    with: { namespace: "${vars.home}", of: "${vars.changed}", toRevision: "${vars.proposed.toRevision}" }
     keep: { revision: result.release.revision, images: result.release.previousImages, forwardOnly: result.release.forwardOnly }
   - id: checks
     when: vars.proposed.action == "roll-back"
@@ -83,7 +90,7 @@ act:
       fields:
         value: { type: string, min: 1, max: 200, default: "${vars.fix.to}", description: The value to set }
       within: 1h
-  - lock: git/${vars.proposed.namespace}/${vars.proposed.object}
+  - lock: git/${vars.home}/${vars.object}
     steps:
       - id: commit
         title: Commit the fix to a new branch
@@ -94,7 +101,7 @@ act:
         title: Open a pull request
         action: git.open-pull-request
         with: { repository: "${vars.fix.repository}", base: "${vars.fix.base}", branch: "${vars.branch}", title: "${steps.commit.subject}",
-                body: "${vars.proposed.object} in ${vars.proposed.namespace} on ${target.name}, run ${run.id}.\n${steps.trace.origin.en}" }
+                body: "${vars.object} in ${vars.home} on ${target.name}, run ${run.id}.\n${steps.trace.origin.en}" }
       - set:
           reasons: translated([vars.cause.summary.en, steps.trace.origin.en, steps.trace.note.en].filter(s, s != "").join(" "))
       - id: fix
@@ -131,7 +138,7 @@ act:
             within: 14d
           - id: stuck
             when: steps.reviewed.state in ["stuck", "closed"]
-            finish: { outcome: handed-over, message: "${steps.reviewed.summary.en} ${vars.proposed.object} is not fixed." }
+            finish: { outcome: handed-over, message: "${steps.reviewed.summary.en} ${vars.object} is not fixed." }
           - id: needed
             title: The branch still needs the fix
             assert: steps.reviewed.state != "needless"
@@ -154,12 +161,12 @@ act:
                 commit: "${steps.merge.commit}" }
   - id: pods
     when: vars.changed != ""
-    lock: workload/${vars.proposed.namespace}/${vars.changed}
+    lock: workload/${vars.home}/${vars.changed}
     steps:
       - id: after
         title: Check whether the fix replaces the pods
         action: kubernetes.workload
-        with: { namespace: "${vars.proposed.namespace}", of: "${vars.changed}" }
+        with: { namespace: "${vars.home}", of: "${vars.changed}" }
         keep: { revision: result.release.revision, observed: result.observed }
         until: result.observed
         every: 5s
@@ -168,11 +175,11 @@ act:
         when: "!vars.ofPods && steps.after.revision == steps.before.revision.orValue(-1)"
         gate: The fix is synced, but the pods of ${vars.changed} still have the old value. Restart them?
         run: workload-restart
-        with: { namespace: "${vars.proposed.namespace}", workload: "${vars.changed}",
+        with: { namespace: "${vars.home}", workload: "${vars.changed}",
                 trial: '${params.steady < duration("1m") ? params.steady : duration("1m")}' }
       - id: settle
         run: workload-settle
-        with: { namespace: "${vars.proposed.namespace}", workload: "${vars.changed}", steady: 5s }
+        with: { namespace: "${vars.home}", workload: "${vars.changed}", steady: 5s }
 
 verify:
   - id: again
@@ -195,4 +202,4 @@ verify:
     finish:
       outcome: done
       verified: ${steps.harm.gone}
-      message: The fix of ${vars.proposed.object} is merged and synced (${steps.request.url}). ${steps.harm.summary.en}
+      message: The fix of ${vars.object} is merged and synced (${steps.request.url}). ${steps.harm.summary.en}

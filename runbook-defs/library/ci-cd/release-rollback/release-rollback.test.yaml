@@ -284,3 +284,11 @@ cases:
       app: { workload: Deployment/api, desired: 1, release: { revision: 1 } }
       why: { workload: Deployment/api, finding: { en: "ResourceQuota/budget refuses" }, causes: [{ kind: quota, fix: { action: manual } }] }
     expect: { outcome: handed-over, message: ResourceQuota/budget, ran: [] }
+
+  - name: a later release rolls out while the approval is open
+    params: { onlyIfStuck: false }
+    answers:
+      release-still-out/latest: [{ release: { previous: 40 } }, { workload: Deployment/api, done: true, release: { previous: 41, at: now+1m } }]
+    responders:
+      - { at: back, by: hanako, approve: true, after: 5m }
+    expect: { outcome: no-action, message: A later release of Deployment/api, ran: [] }

@@ -9,6 +9,9 @@ steps:
   - id: latest
     action: kubernetes.workload
     with: { namespace: "${params.namespace}", of: "${params.workload}", toRevision: "${params.toRevision}" }
+  - id: latestRelease
+    assert: "!(steps.latest.release.at > run.started && steps.latest.done && steps.latest.failing == 0)"
+    message: A later release of ${steps.latest.workload} has rolled out.
   - id: out                               # a release by Argo CD need not change the template
     assert: steps.latest.release.previous > 0 || steps.latest.managedBy.tool == "argocd"
     message: ${steps.latest.workload} has been rolled back already.

@@ -488,3 +488,9 @@ cases:
       why: { causes: [{ related: true, kind: release, managedBy: { tool: argocd, name: shop }, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
       trace: { way: corrected, note: { en: The branch main no longer has the fault. } }
     expect: { outcome: handed-over, message: no longer has the fault, states: { unsynced: done }, ran: [] }
+
+  - name: an edited ConfigMap whose earlier value only Git knows goes to gitops-fix
+    answers:
+      why: { causes: [{ related: true, kind: config-changed, namespace: shop, object: ConfigMap/edge, managedBy: { tool: flux }, fix: { action: manual } }] }
+      trace: { way: git }
+    expect: { outcome: handed-over, states: { inGit: done }, inputs: { trace: { namespace: shop, field: /data } }, ran: [] }

@@ -116,12 +116,15 @@ decide:
           tool: vars.related[0].managedBy.tool
           home: listed(vars.related[0].fix.namespace, vars.related[0].namespace)
           object: listed(vars.related[0].fix.object, vars.related[0].object)
-      - set: { name: 'vars.object.split("/")[?1].orValue("")' }
+      - set:
+          name: vars.object.split("/")[?1].orValue("")
+          wholeData: vars.action == "manual" && vars.kind == "config-changed" && vars.object.startsWith("ConfigMap/")
       - id: trace
         title: Find the commit, and the way in which a fix would stay
-        when: vars.tool != "" && vars.action in ["roll-back", "set-field", "raise-memory", "raise-cpu", "raise-quota"]
+        when: vars.tool != "" && (vars.wholeData || vars.action in ["roll-back", "set-field", "raise-memory", "raise-cpu", "raise-quota"])
         action: git.trace
-        with: { namespace: "${vars.related[0].fix.namespace}", object: "${vars.object}", action: "${vars.action}", field: "${vars.related[0].fix.field}",
+        with: { namespace: '${vars.wholeData ? vars.home : vars.related[0].fix.namespace}', object: "${vars.object}",
+                action: '${vars.wholeData ? "set-field" : vars.action}', field: '${vars.wholeData ? "/data" : vars.related[0].fix.field}',
                 container: "${vars.related[0].fix.container}", toRevision: "${vars.related[0].fix.toRevision}", value: "${vars.related[0].fix.after}" }
         on-failure: continue
       - set:

@@ -82,10 +82,33 @@ public final class Diagnoser {
                 cause.depth >= 0 && diagnoser.manager(cause.suspect).tool().matches("argocd|flux"))
         .findFirst()
         .ifPresent(
-            cause ->
-                diagnoser.origins.put(
-                    cause.suspect, tracing.apply(cause.suspect.proposal().typed(Text.EMPTY))));
+            cause -> diagnoser.origins.put(cause.suspect, tracing.apply(toTrace(cause.suspect))));
     return diagnoser.output();
+  }
+
+  /**
+   * The cluster may not know what a ConfigMap held before the edit that is blamed, but Git does.
+   */
+  private static Fix toTrace(Suspect suspect) {
+    Fix fix = suspect.proposal().typed(Text.EMPTY);
+    boolean edited =
+        suspect.kind() == CauseKind.CONFIG_CHANGED && suspect.object().startsWith("ConfigMap/");
+    return edited && fix.action() == Fix.Action.MANUAL
+        ? new Fix(
+            Fix.Action.SET_FIELD,
+            suspect.namespace(),
+            suspect.object(),
+            "",
+            0,
+            0,
+            "/data",
+            "",
+            "",
+            false,
+            List.of(),
+            "",
+            fix.text())
+        : fix;
   }
 
   private FaultOrigin origin(Suspect suspect) {

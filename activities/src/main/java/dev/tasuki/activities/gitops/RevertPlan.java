@@ -144,6 +144,10 @@ record RevertPlan(
   }
 
   private static Text shown(ChangedValues.Changed change) {
+    // Of a whole file, both beginnings would be the same.
+    if (change.valueBefore().strip().contains("\n") || change.valueAfter().strip().contains("\n")) {
+      return Text.literal(field(change));
+    }
     return Text.of("trace.from-to", field(change), shown(change.before()), shown(change.after()));
   }
 

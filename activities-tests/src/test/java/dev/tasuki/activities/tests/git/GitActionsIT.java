@@ -17,6 +17,8 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.git.MergePullRequest;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.sandbox.git.FakeGitServer;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
@@ -418,5 +420,20 @@ final class GitActionsIT {
   private static void assertNoMergeWasSent(GitFixture on) {
     assertThat(on.changesSent()).doesNotContain("merge pull-requests");
     assertThat(on.team.pullRequests()).containsExactly("open");
+  }
+
+  @OnEachServer
+  void aSquashThatTheServerBrokeOffAfterItsPushIsNotMergedAgain(GitFixture on) {
+    var merge = on.approvedMerge();
+    on.awaitState("ready");
+    on.line.cut(request -> FakeGitServer.change(request).isPresent(), Moment.BEFORE_EFFECT);
+    assertThatThrownBy(merge::act).isInstanceOf(SystemFailure.class);
+    on.line.mend();
+    String squash = on.team.commit("main", "Revert 1.8", Map.of(GitFixture.API, GitFixture.FIXED));
+
+    assertThat(merge.act())
+        .isEqualTo(new Outcome<>(new MergePullRequest.Output(true, squash), true));
+    assertThat(on.team.tip("main")).isEqualTo(squash);
+    assertThat(on.team.pullRequests()).containsExactly("closed");
   }
 }

@@ -9,6 +9,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.sandbox.git.FakeGitServer;
 import dev.tasuki.sandbox.git.HostedProject;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -154,6 +155,34 @@ final class DeployedFromGit implements AutoCloseable {
 
   TraceFault.Output replicas(int wanted) {
     return trace("set-field", "/spec/replicas", 0, String.valueOf(wanted), repositories);
+  }
+
+  /** Applies a ConfigMap, and traces an edit of it whose faulty key is unknown. */
+  TraceFault.Output editOf(String manifest) {
+    ConfigMap settings =
+        shop.client().getKubernetesSerialization().unmarshal(manifest, ConfigMap.class);
+    settings
+        .getMetadata()
+        .setAnnotations(
+            Map.of(
+                "argocd.argoproj.io/tracking-id",
+                "%s_%s:/ConfigMap:%1$s/edge".formatted(shop.namespace(), APP)));
+    shop.client()
+        .resource(settings)
+        .inNamespace(shop.namespace())
+        .fieldManager("argocd-controller")
+        .forceConflicts()
+        .serverSideApply();
+    syncOthers();
+    return new Tracer(
+            shop.client(),
+            repositories,
+            RealAttempt.ungated().call().target(),
+            InstantSource.system())
+        .trace(
+            new TraceFault.Input(
+                shop.namespace(), "ConfigMap/edge", "set-field", "/data", "", 0, "", "argocd"),
+            true);
   }
 
   private TraceFault.Output trace(

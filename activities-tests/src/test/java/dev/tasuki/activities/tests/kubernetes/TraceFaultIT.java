@@ -292,4 +292,18 @@ class TraceFaultIT {
     assertThat(git.replicas(3).note().en())
         .contains("Git has another value than the cluster: 3, at " + FILE + ":6");
   }
+
+  @Test
+  void theEditOfAFileInAConfigMapIsReverted() throws IOException {
+    String settings =
+        "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: edge\ndata:\n  mode: fast\n  proxy.cfg: |\n    defaults\n      timeout server 30s\n";
+    deploy("path: apps/shop", Map.of(FILE, GOOD, "apps/shop/edge.yaml", settings));
+    assertThat(git.editOf(settings).fix()).isEqualTo(TraceFault.GitFix.NONE);
+
+    String typo = settings.replace("30s", "30");
+    String bad = git.commit("chen", "Tune the edge", Map.of("apps/shop/edge.yaml", typo));
+    TraceFault.Output found = git.editOf(typo);
+    assertThat(found.fix().revert()).startsWith(bad);
+    assertThat(found.origin().en()).contains("changed data.proxy.cfg, at apps/shop/edge.yaml:7");
+  }
 }
