@@ -33,7 +33,6 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -55,7 +54,7 @@ public final class Diagnoser {
   private final List<Leads.Seen> leads;
 
   /** Of the first related cause that Argo CD or Flux deploys. */
-  private final Map<Suspect, FaultOrigin> origins = new IdentityHashMap<>();
+  private final IdentityHashMap<Suspect, FaultOrigin> origins = new IdentityHashMap<>();
 
   private Diagnoser(Snapshot snapshot) {
     situation = new Situation(snapshot);

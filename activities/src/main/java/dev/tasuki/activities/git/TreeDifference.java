@@ -46,9 +46,9 @@ public record TreeDifference(String digest, List<Text> lines) {
       String path = RepositoryCopy.path(change);
       String file = OutsideText.line(path, WIDEST);
       Optional<String> before =
-          change.getOldMode() == FileMode.MISSING ? Optional.of("") : copy.text(from, path);
+          change.getOldMode().equals(FileMode.MISSING) ? Optional.of("") : copy.text(from, path);
       Optional<String> after =
-          change.getNewMode() == FileMode.MISSING ? Optional.of("") : copy.text(to, path);
+          change.getNewMode().equals(FileMode.MISSING) ? Optional.of("") : copy.text(to, path);
       whole.addAll(List.of(path, change.getOldMode() + " " + change.getNewMode()));
       if (before.isEmpty() || after.isEmpty() || before.equals(after)) {
         whole.add(change.getNewId().name());

@@ -127,13 +127,15 @@ public final class SystemsReader {
   }
 
   private SystemsReader repositories(ValueForm<String> project) {
-    in.named(
+    Map<String, Map<String, String>> declared =
+        in.named(
             "repositories",
             "a repository",
             "the repository ",
-            (name, one) -> DeclaredRepository.settings(name, one, project))
-        .values()
-        .forEach(settings::putAll);
+            (name, one) -> DeclaredRepository.settings(name, one, project));
+    for (Map<String, String> keys : declared.values()) {
+      settings.putAll(keys);
+    }
     return this;
   }
 

@@ -28,7 +28,7 @@ class DeclaredRepositoryTest {
 
   private DeclaredRepository declared(String system) throws IOException {
     return DeclaredRepository.of(
-            load(system).configuration().orElseThrow().systems().byName().get("git"))
+            load(system).configuration().orElseThrow().systems().byName().firstEntry().getValue())
         .getFirst();
   }
 

@@ -58,7 +58,7 @@ public final class CommitStore {
 
   /** The newest commit of a branch, if there is such a branch. */
   public Optional<String> tip(String branch) {
-    return Optional.ofNullable(unchecked(() -> git.exactRef(Constants.R_HEADS + branch)))
+    return unchecked(() -> Optional.ofNullable(git.exactRef(Constants.R_HEADS + branch)))
         .map(Ref::getObjectId)
         .map(ObjectId::name);
   }

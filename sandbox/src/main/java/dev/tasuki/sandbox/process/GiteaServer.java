@@ -21,27 +21,6 @@ import java.util.UUID;
 
 /** A real Gitea on the loopback interface, whose first user is the administrator {@code sre}. */
 public final class GiteaServer implements AutoCloseable {
-  private static final String SETTINGS =
-      """
-      WORK_PATH = %1$s
-      [server]
-      HTTP_ADDR = 127.0.0.1
-      HTTP_PORT = %2$d
-      ROOT_URL = http://127.0.0.1:%2$d/
-      DISABLE_SSH = true
-      OFFLINE_MODE = true
-      [database]
-      DB_TYPE = sqlite3
-      SQLITE_JOURNAL_MODE = WAL
-      SQLITE_TIMEOUT = 20000
-      [security]
-      INSTALL_LOCK = true
-      [actions]
-      ENABLED = false
-      [cron.update_checker]
-      ENABLED = false
-      """;
-
   /** Gitea refuses to run as root, and nobody else can read root's tools cache. */
   private static final String START =
       """
@@ -79,7 +58,28 @@ public final class GiteaServer implements AutoCloseable {
     int port = Ports.free();
     url = "http://127.0.0.1:" + port;
     Files.createDirectories(folder);
-    Files.writeString(folder.resolve("app.ini"), SETTINGS.formatted(folder, port));
+    Files.writeString(
+        folder.resolve("app.ini"),
+        """
+      WORK_PATH = %1$s
+      [server]
+      HTTP_ADDR = 127.0.0.1
+      HTTP_PORT = %2$d
+      ROOT_URL = http://127.0.0.1:%2$d/
+      DISABLE_SSH = true
+      OFFLINE_MODE = true
+      [database]
+      DB_TYPE = sqlite3
+      SQLITE_JOURNAL_MODE = WAL
+      SQLITE_TIMEOUT = 20000
+      [security]
+      INSTALL_LOCK = true
+      [actions]
+      ENABLED = false
+      [cron.update_checker]
+      ENABLED = false
+      """
+            .formatted(folder, port));
     process =
         ChildProcess.start(
                 new ChildProcess.Launch(

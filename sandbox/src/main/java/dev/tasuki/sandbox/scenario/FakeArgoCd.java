@@ -114,7 +114,7 @@ final class FakeArgoCd {
     String health =
         objects.stream()
             .map(DesiredObject::health)
-            .min(Comparator.comparing(WORST_FIRST::indexOf))
+            .min(Comparator.comparingInt(WORST_FIRST::indexOf))
             .orElse("Healthy");
     if (!health.equals(application.at("/status/health/status").asText())) {
       status.putObject("health").put("status", health).put("lastTransitionTime", now());

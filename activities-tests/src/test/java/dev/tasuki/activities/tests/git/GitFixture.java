@@ -64,13 +64,6 @@ final class GitFixture implements AutoCloseable {
   static final String LATER = BAD.replace("replicas: 2", "replicas: 3");
   static final String FIXED = LATER.replace(":1.8", ":1.7");
 
-  private static final String SYSTEMS =
-      """
-      outbound: { allow-loopback: true }
-      systems:
-        git: { kind: %s, url: "%s", token: "env:TOKEN", repositories: { deploy: { project: %s, paths: [apps/shop] } } }
-      """;
-
   final RepositoryUnderTest team;
   final CuttingProxy line;
   final String bad;
@@ -199,10 +192,15 @@ final class GitFixture implements AutoCloseable {
 
   private HandlerList newHandlers() {
     String url = line.url() + (team.kind().equals("github") ? "/api/v3" : "");
+    String configuration =
+        """
+      outbound: { allow-loopback: true }
+      systems:
+        git: { kind: %s, url: "%s", token: "env:TOKEN", repositories: { deploy: { project: %s, paths: [apps/shop] } } }
+      """
+            .formatted(team.kind(), url, project);
     Systems systems =
-        new Systems(
-            read(SYSTEMS.formatted(team.kind(), url, project)).systems(),
-            Secrets.of(Map.of("TOKEN", token))::find);
+        new Systems(read(configuration).systems(), Secrets.of(Map.of("TOKEN", token))::find);
     GitRepositories repositories = new GitRepositories(systems);
     return new HandlerList(
         List.of(

@@ -143,7 +143,7 @@ final class RepositoryOnGitea implements RepositoryUnderTest {
   public List<String> pullRequests() {
     return get("/pulls?state=all&sort=oldest")
         .valueStream()
-        .sorted(Comparator.comparing(request -> request.path("number").asInt()))
+        .sorted(Comparator.comparingInt(request -> request.path("number").asInt()))
         .map(
             request ->
                 request.path("merged").asBoolean() ? "merged" : request.path("state").asText())

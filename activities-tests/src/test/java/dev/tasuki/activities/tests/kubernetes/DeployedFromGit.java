@@ -31,13 +31,6 @@ import java.util.TreeMap;
 final class DeployedFromGit implements AutoCloseable {
   static final String APP = "shop";
 
-  private static final String SYSTEMS =
-      """
-      outbound: { allow-loopback: true }
-      systems:
-        git: { kind: github, url: "%s", token: "env:TOKEN", repositories: { deploy: { project: acme/deploy, paths: [apps] } } }
-      """;
-
   private final Shop shop;
   private final CustomResources applications;
   private final FakeGitServer server = new FakeGitServer(FakeGitServer.Product.GITHUB);
@@ -51,7 +44,14 @@ final class DeployedFromGit implements AutoCloseable {
     this.applications =
         CustomResources.install(
             shop, "application-crd.yaml", "argoproj.io/v1alpha1", "Application");
-    Path file = Files.writeString(folder.resolve("tasuki.yml"), SYSTEMS.formatted(server.url()));
+    String systems =
+        """
+      outbound: { allow-loopback: true }
+      systems:
+        git: { kind: github, url: "%s", token: "env:TOKEN", repositories: { deploy: { project: acme/deploy, paths: [apps] } } }
+      """
+            .formatted(server.url());
+    Path file = Files.writeString(folder.resolve("tasuki.yml"), systems);
     TasukiConfiguration configuration =
         ConfigurationReader.read(file, new TreeMap<>()).configuration().orElseThrow();
     repositories =
