@@ -325,7 +325,7 @@ class UntouchableIT {
             StandardCatalogue.get().all().stream()
                 .filter(contract -> contract.risk().changes())
                 .map(ActionContract::name)
-                .filter(name -> name.startsWith("kubernetes.") || name.startsWith("argocd."))
+                .filter(name -> name.matches("(kubernetes|argocd|gitops)\\..*"))
                 .filter(name -> !LISTED.contains(name))
                 .toList());
   }
