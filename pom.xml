@@ -271,6 +271,12 @@
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
       </dependency>
+      <!-- JGit and the AWS SDK ask for different versions, and the archive has each jar once. -->
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>1.17.1</version>
+      </dependency>
       <dependency>
         <groupId>org.eclipse.jgit</groupId>
         <artifactId>org.eclipse.jgit</artifactId>
