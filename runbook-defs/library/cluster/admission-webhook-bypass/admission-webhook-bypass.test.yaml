@@ -2,6 +2,7 @@ test: admission-webhook-bypass
 given:
   target: { name: prod-a }
   answers:
+    control: {}
     events: { events: [{ message: 'Internal error occurred: failed calling webhook "check.example.com": no endpoints' }] }
     validating:
       items:
@@ -59,3 +60,13 @@ cases:
   - name: errors of the API propose it
     alert: { name: KubeAPIErrorBudgetBurn, labels: { cluster: prod-a } }
     expect: { starts: { target: prod-a, start: propose } }
+  - name: a bypass that a controller would revert is handed over
+    params: { bypass: true }
+    answers: { control: { reverts: true, where: { en: "The manifest is in platform.git." } } }
+    responders: []
+    expect: { outcome: handed-over, message: platform.git, ran: [] }
+  - name: so is one of which only the mutating half would be reverted
+    params: { bypass: true }
+    answers: { mutatingStays/control: { reverts: true, where: { en: "The manifest is in platform.git." } } }
+    responders: []
+    expect: { outcome: handed-over, message: MutatingWebhookConfiguration/inject, ran: [] }

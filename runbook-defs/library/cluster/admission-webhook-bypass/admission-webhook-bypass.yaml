@@ -49,6 +49,14 @@ decide:
   - id: something
     assert: vars.restart || params.bypass
     message: No Deployment of ${vars.hook.name} is to be restarted. Specify "bypass", or fix what serves it.
+  - id: validatingStays
+    when: params.bypass && vars.hook.validating != ""
+    run: change-would-stay
+    with: { object: "ValidatingWebhookConfiguration/${vars.hook.validating}", field: /webhooks }
+  - id: mutatingStays
+    when: params.bypass && vars.hook.mutating != ""
+    run: change-would-stay
+    with: { object: "MutatingWebhookConfiguration/${vars.hook.mutating}", field: /webhooks }
 
 protect:
   - id: before

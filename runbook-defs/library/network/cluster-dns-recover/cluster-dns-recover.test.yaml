@@ -3,6 +3,7 @@ given:
   target: { name: prod-a }
   params: { steady: 5s }
   answers:
+    control: {}
     kubernetes.workload: { selector: k8s-app=kube-dns, desired: 2, available: 2, done: true, rolls: true, kept: 1, needed: 1 }
     fleet: { items: [{ name: n1 }, { name: n2, labels: { eks.amazonaws.com/compute-type: auto } }] }
     ready: { done: true, available: 2 }
@@ -68,3 +69,13 @@ cases:
       fleet: { items: [{ name: n1, labels: { eks.amazonaws.com/compute-type: auto } }] }
     responders: []
     expect: { outcome: handed-over, ran: [], message: runs CoreDNS on each node }
+  - name: a Corefile that a controller would revert is handed over
+    params: { corefile: new }
+    answers: { control: { reverts: true, where: { en: "The manifest is in platform.git." } } }
+    responders: []
+    expect: { outcome: handed-over, message: platform.git, ran: [] }
+  - name: replicas that an autoscaler would set back are handed over
+    params: { busy: true }
+    answers: { control: { reverts: true, where: { en: "Change it in HorizontalPodAutoscaler kube-system/coredns." } } }
+    responders: []
+    expect: { outcome: handed-over, message: HorizontalPodAutoscaler, ran: [] }

@@ -83,6 +83,14 @@ decide:
         ${vars.pods.available} of ${counted(vars.pods.desired, "pod")} of CoreDNS are available. Answers that fail or are slow:
         ${listed(steps.dns.percent, "not measured")}. It would scale it to ${vars.wanted}, or restart it if it has that many.
         Check its last release (${vars.pods.release.at}); eks-addon-recover rolls back an add-on's version.
+  - id: corefileStays
+    when: params.corefile != ""
+    run: change-would-stay
+    with: { namespace: kube-system, object: ConfigMap/coredns, field: /data/Corefile }
+  - id: replicasStay
+    when: vars.scale
+    run: change-would-stay
+    with: { namespace: kube-system, object: Deployment/coredns, field: /spec/replicas }
 
 protect:
   - id: before

@@ -3,6 +3,7 @@ given:
   target: { name: prod-a }
   params: { namespace: shop }
   answers:
+    control: {}
     policies: { items: [{ metadata: { namespace: istio-system, name: default }, spec: { mtls: { mode: STRICT } } }] }
     rules:
       items:
@@ -50,3 +51,14 @@ cases:
   - name: a certificate of the mesh that ends is diagnosed
     alert: { name: CertManagerCertExpirySoon, labels: { cluster: prod-a, namespace: linkerd } }
     expect: { starts: { start: diagnose } }
+  - name: a rule that a controller would revert is handed over
+    params: { namespace: shop }
+    answers: { control: { reverts: true, where: { en: "The manifest is in platform.git." } } }
+    responders: []
+    expect: { outcome: handed-over, message: platform.git, ran: [] }
+  - name: a policy that a controller would make strict again is not relaxed
+    params: { namespace: shop, relaxFor: 30m }
+    answers:
+      policies: { items: [{ metadata: { namespace: shop, name: own }, spec: { mtls: { mode: STRICT } } }] }
+      policyStays/control: { reverts: true, where: { en: "The manifest is in platform.git." } }
+    expect: { outcome: handed-over, message: PeerAuthentication/own, ran: [] }

@@ -64,6 +64,19 @@ decide:
       message: >-
         ${params.namespace} requires mTLS. Rules that make callers send plain text: ${listed(steps.it.conflicts, "none")}. It would
         set them to ISTIO_MUTUAL, and accept plain text only if you gave "relaxFor". Check who changed the policy or the rules.
+  - id: rulesStay
+    when: size(steps.it.conflicts) > 0
+    foreach: { in: steps.it.conflicts, as: rule, max: 20 }
+    steps:
+      - id: ruleStays
+        run: change-would-stay
+        with: { apiVersion: networking.istio.io/v1, namespace: "${params.namespace}", object: "DestinationRule/${rule}",
+                field: /spec/trafficPolicy/tls/mode }
+  - id: policyStays
+    when: vars.relax && steps.it.policy != ""
+    run: change-would-stay
+    with: { apiVersion: security.istio.io/v1, namespace: "${params.namespace}", object: "PeerAuthentication/${steps.it.policy}",
+            field: /spec/mtls/mode }
 
 protect:
   - id: before

@@ -15,6 +15,7 @@ import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -301,5 +302,25 @@ class ControllersIT {
     assertThat(argo.now(APP).getMetadata().getAnnotations())
         .containsEntry("argocd.argoproj.io/refresh", "normal");
     assertThat(automated()).containsEntry("enabled", false);
+  }
+
+  @Test
+  void aKindThatMayNotBeListedIsNamedIfTheClusterHasIt() {
+    HandlersOnCluster narrow =
+        shop.onCluster()
+            .handlersOf(
+                HandlersOnCluster.permissions(FindControllers.CONTRACT, TraceFault.CONTRACT).stream()
+                    .filter(right -> !Set.of("autoscaling", "flagger.app").contains(right.group()))
+                    .toList());
+
+    FindControllers.Output found =
+        narrow.output(
+            FindControllers.CONTRACT,
+            new FindControllers.Input(
+                "", "Deployment", shop.namespace(), "api", "/spec/replicas", "argocd"));
+
+    assertThat(found.where().en())
+        .contains("may not list objects of the kind HorizontalPodAutoscaler,")
+        .doesNotContain("Canary");
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.activities.tests.kubernetes;
 import static dev.tasuki.activities.tests.kubernetes.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.catalogue.kubernetes.PatchObject;
 import dev.tasuki.catalogue.kubernetes.SetField;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
@@ -192,5 +193,48 @@ class RevertedChangeIT {
         .anyMatch(line -> line.contains("would revert") && line.contains("spec.minReplicas"));
     assertThat(handlers.look(SetField.CONTRACT, limit).effects())
         .noneMatch(line -> line.contains("would revert"));
+  }
+
+  private void patchReplicas(int replicas) {
+    handlers.act(
+        PatchObject.CONTRACT,
+        new PatchObject.Input(
+            "Deployment",
+            "",
+            shop.namespace(),
+            "api",
+            Map.of("spec", Map.of("replicas", replicas)),
+            "",
+            ""),
+        attempt());
+  }
+
+  private void syncReplicas(int replicas) {
+    shop.deployed("api")
+        .patch(
+            new PatchContext.Builder()
+                .withPatchType(PatchType.JSON_MERGE)
+                .withFieldManager("argocd-controller")
+                .build(),
+            "{\"spec\": {\"replicas\": %d}}".formatted(replicas));
+  }
+
+  @Test
+  void aRevertedPatchIsNoticed() {
+    patchReplicas(2);
+    syncReplicas(1);
+
+    assertThat(health().seen().en()).startsWith(REVERTED + "/spec/replicas");
+  }
+
+  @Test
+  void afterAPatchWasTakenBackOthersMaySetEitherValue() {
+    patchReplicas(2);
+    patchReplicas(1);
+    syncReplicas(2);
+
+    assertThat(health().hopeless()).isFalse();
+    assertThat(shop.deployed("api").get().getMetadata().getAnnotations())
+        .doesNotContainKey(ChangeMark.ANNOTATION);
   }
 }

@@ -11,9 +11,12 @@ import java.util.Optional;
  * @param object the kind and name of what has the field
  * @param chain its controller, then that one's, and so on
  * @param sources where in Git the chain describes it, the nearest first
+ * @param unlisted the kinds of controllers that the cluster has, and that may not be listed
  */
-public record Control(String object, List<Controller> chain, List<GitSource> sources) {
+public record Control(
+    String object, List<Controller> chain, List<GitSource> sources, List<String> unlisted) {
   public Control {
+    unlisted = List.copyOf(unlisted);
     chain = List.copyOf(chain);
     sources = List.copyOf(sources);
   }
@@ -25,6 +28,14 @@ public record Control(String object, List<Controller> chain, List<GitSource> sou
 
   /** What becomes of a change in the cluster, and where to make it; absent if it simply stays. */
   public Optional<Text> notice() {
+    if (unlisted.isEmpty() || reverts()) {
+      return noticeOfChain();
+    }
+    Text doubt = Text.of("control.unlisted", String.join(", ", unlisted), object);
+    return Optional.of(noticeOfChain().map(known -> Text.join(" ", known, doubt)).orElse(doubt));
+  }
+
+  private Optional<Text> noticeOfChain() {
     if (chain.isEmpty()) {
       return Optional.empty();
     }

@@ -7,6 +7,7 @@ import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.catalogue.Patterns;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +41,7 @@ final class ControllerReads {
           "HorizontalPodAutoscaler", "autoscaling/v2/horizontalpodautoscalers");
 
   private final KubernetesClient client;
+  private final Set<String> unlisted = new TreeSet<>();
 
   ControllerReads(KubernetesClient client) {
     this.client = client;
@@ -80,11 +84,32 @@ final class ControllerReads {
    */
   List<JsonNode> list(String kind, String namespace, String fields) {
     ObjectReads.Wanted wanted = new ObjectReads.Wanted(namespace, fields, "", MOST);
-    return whereAllowed(
+    Optional<List<JsonNode>> listed =
+        whereAllowed(
             () ->
                 new ObjectReads(client)
-                    .<JsonNode>list(definition(kind), wanted, item -> item.put("kind", kind)))
-        .orElse(List.of());
+                    .<JsonNode>list(definition(kind), wanted, item -> item.put("kind", kind)));
+    if (listed.isEmpty() && isServed(kind)) {
+      unlisted.add(kind);
+    }
+    return listed.orElse(List.of());
+  }
+
+  /** The kinds that the cluster has, and whose list was refused since the last call. */
+  List<String> takeUnlisted() {
+    List<String> kinds = List.copyOf(unlisted);
+    unlisted.clear();
+    return kinds;
+  }
+
+  /** A role without the right is refused whether or not the cluster has the kind. */
+  private boolean isServed(String kind) {
+    ResourceDefinitionContext definition = definition(kind);
+    APIResourceList served =
+        client.getApiResources(definition.getGroup() + "/" + definition.getVersion());
+    return served != null
+        && served.getResources().stream()
+            .anyMatch(resource -> resource.getName().equals(definition.getPlural()));
   }
 
   private static <T> Optional<T> whereAllowed(Supplier<T> read) {

@@ -65,7 +65,8 @@ public final class ControllerSearch {
         chain.stream()
             .filter(Controller::deploys)
             .flatMap(one -> GitSources.of(one, reads).stream())
-            .toList());
+            .toList(),
+        reads.takeUnlisted());
   }
 
   /** Who would switch the auto-sync of an Application on again; absent if a pause holds. */

@@ -1,6 +1,8 @@
 package dev.tasuki.activities.kubernetes.object;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.activities.kubernetes.view.ObjectDifferences;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
@@ -10,6 +12,7 @@ import dev.tasuki.catalogue.kubernetes.PatchObject.Input;
 import dev.tasuki.catalogue.kubernetes.PatchObject.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
@@ -20,7 +23,11 @@ public record PatchObjectHandler(KubernetesClients clients)
     implements ObjectHandler<Input, Output>, FieldHandler<Input, Output> {
 
   /** What would be done: the object as it is, and the fields of it that change. */
-  private record Plan(OneObject object, GenericKubernetesResource found, List<String> fields) {
+  private record Plan(
+      OneObject object,
+      GenericKubernetesResource found,
+      GenericKubernetesResource then,
+      List<String> fields) {
     Map<String, Object> facts() {
       return Map.of(PatchObject.UID, found.getMetadata().getUid(), PatchObject.FIELDS, fields);
     }
@@ -53,8 +60,27 @@ public record PatchObjectHandler(KubernetesClients clients)
         () -> {
           attempt.progress(Map.of("uid", uid, "line", "changes " + shown));
           return output(
-              true, found, plan.object().merge(found, input.patch(), input.subresource()));
+              true,
+              found,
+              plan.object().merge(found, marked(input, plan, attempt), input.subresource()));
         });
+  }
+
+  /** A subresource has no annotations. */
+  private Map<String, Object> marked(Input input, Plan plan, Attempt attempt) {
+    if (!input.subresource().isEmpty()) {
+      return input.patch();
+    }
+    JsonNode before = Json.mapper().valueToTree(plan.found());
+    JsonNode after = Json.mapper().valueToTree(plan.then());
+    List<String> replaced =
+        ChangeMark.isTakenBack(before, after)
+            ? List.of()
+            : changes(input).pointers().stream()
+                .flatMap(
+                    field -> ChangeMark.replaced(field, before.at(field), after.at(field)).stream())
+                .toList();
+    return Reverts.marked(input.patch(), plan.found(), replaced, attempt);
   }
 
   private static Output output(
@@ -99,6 +125,6 @@ public record PatchObjectHandler(KubernetesClients clients)
     if (input.subresource().isEmpty()) {
       new RunProtections(found, place, attempt).checkChange(then);
     }
-    return new Plan(object, found, ObjectDifferences.between(before, then));
+    return new Plan(object, found, then, ObjectDifferences.between(before, then));
   }
 }

@@ -85,6 +85,22 @@ public final class ChangeMark {
         .orElse(list.path(index));
   }
 
+  /**
+   * Whether a change puts back what the last marked one replaced, as the end of a suspension does.
+   */
+  public static boolean isTakenBack(JsonNode before, JsonNode after) {
+    JsonNode fields =
+        parsed(before.at("/metadata/annotations").path(ANNOTATION).asText()).path("fields");
+    return !fields.isEmpty()
+        && fields
+            .propertyStream()
+            .limit(MOST_FIELDS)
+            .allMatch(
+                field ->
+                    field.getKey().startsWith("/")
+                        && field.getValue().asText().equals(digest(after, field.getKey())));
+  }
+
   /** Who has reverted the last marked change. Tasuki's own undo is no revert. */
   public static Optional<Revert> revertOf(JsonNode object) {
     JsonNode mark = parsed(object.at("/metadata/annotations").path(ANNOTATION).asText());
