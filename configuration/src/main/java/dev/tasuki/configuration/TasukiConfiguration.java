@@ -321,12 +321,15 @@ public record TasukiConfiguration(
    * pass.
    *
    * @param may who may do what; see {@code Allowances}
+   * @param alertIsRequester whether the alert counts as the requester of the fix that it has
+   *     proposed
    */
   public record Policy(
       List<Rule> gates,
       List<Allowance> may,
       Optional<BreakGlass> breakGlass,
-      Optional<ContainFirst> containFirst) {
+      Optional<ContainFirst> containFirst,
+      boolean alertIsRequester) {
     public Policy {
       gates = List.copyOf(gates);
       may = List.copyOf(may);
@@ -334,7 +337,7 @@ public record TasukiConfiguration(
 
     /** One under which nothing begins without an approval. */
     public Policy(List<Rule> gates, List<Allowance> may, Optional<BreakGlass> breakGlass) {
-      this(gates, may, breakGlass, Optional.empty());
+      this(gates, may, breakGlass, Optional.empty(), false);
     }
   }
 

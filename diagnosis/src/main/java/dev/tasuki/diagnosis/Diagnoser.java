@@ -106,7 +106,8 @@ public final class Diagnoser {
             false,
             List.of(),
             "",
-            fix.text())
+            fix.text(),
+            fix.title())
         : fix;
   }
 
@@ -161,7 +162,12 @@ public final class Diagnoser {
             .limit(4)
             .toList(),
         missingSignals().stream().map(Signal::word).toList(),
-        cluster.snapshot().unchecked().stream().limit(10).toList());
+        cluster.snapshot().unchecked().stream().limit(10).toList(),
+        causes.stream()
+            .filter(FoundCause::isRelated)
+            .findFirst()
+            .map(first -> FaultRoute.of(situation, first.suspect))
+            .orElse(List.of()));
   }
 
   /** The calls and limits only serve other signals. */

@@ -58,7 +58,7 @@ public final class ReachableTargets implements Trust.TargetRule {
       return;
     }
     String environment = environment(kind, name);
-    Person requester = signed.requester();
+    Person requester = signed.accountable();
     if (requester.name().startsWith(ALERT)) {
       checkIntegration(requester.name().substring(ALERT.length()), name, place);
     }
@@ -90,10 +90,10 @@ public final class ReachableTargets implements Trust.TargetRule {
    */
   @Override
   public void checkRequester(StartRecord signed) {
-    String name = signed.requester().name();
+    String name = signed.accountable().name();
     Set<String> members = configuration.people().members().keySet();
     boolean gone =
-        Allowances.isClient(signed.requester())
+        Allowances.isClient(signed.accountable())
             ? configuration.api().client(name).isEmpty()
             : name.matches(ValueForms.LOWER_CASE_ID)
                 && !members.isEmpty()

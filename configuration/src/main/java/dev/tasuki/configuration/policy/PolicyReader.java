@@ -52,11 +52,17 @@ public final class PolicyReader {
         in.optional("break-glass", PolicyReader::breakGlass).flatMap(whole -> whole);
     Optional<ContainFirst> contain =
         in.optional("contain-first", PolicyReader::containFirst).flatMap(whole -> whole);
-    if (may.isEmpty() && breakGlass.isEmpty() && contain.isEmpty()) {
+    Optional<Boolean> alertIsRequester = in.yaml().bool("alert-is-requester");
+    if (may.isEmpty() && breakGlass.isEmpty() && contain.isEmpty() && alertIsRequester.isEmpty()) {
       in.yaml().require("gates");
     }
     List<Rule> gates = in.list("gates", "a rule of policy", PolicyReader::rule);
-    return new Policy(in.has("gates") ? gates : SHIPPED.gates(), may, breakGlass, contain);
+    return new Policy(
+        in.has("gates") ? gates : SHIPPED.gates(),
+        may,
+        breakGlass,
+        contain,
+        alertIsRequester.orElse(false));
   }
 
   private static Optional<ContainFirst> containFirst(Binder in) {

@@ -2,6 +2,7 @@ package dev.tasuki.diagnosis.metrics;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.metrics.Unit;
 import java.util.Locale;
 import java.util.Optional;
 

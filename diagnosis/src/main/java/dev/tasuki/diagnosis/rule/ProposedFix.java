@@ -7,13 +7,14 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Fix;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.change.Writes;
-import dev.tasuki.diagnosis.metrics.Unit;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
+import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.metrics.Unit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -257,6 +258,32 @@ public final class ProposedFix {
         known,
         names,
         thenRestart,
-        Bilingual.of(words));
+        Bilingual.of(words),
+        Bilingual.of(title()));
+  }
+
+  private Text title() {
+    return switch (action) {
+      case ROLL_BACK -> Text.of("fix-title.roll-back", object, toRevision);
+      case SET_FIELD -> fieldTitle();
+      case RESTART -> Text.of("fix-title.restart", object);
+      case UNCORDON -> Text.of("fix-title.uncordon", String.join(", ", ShortList.of(names, 3)));
+      case REMOVE_TAINT -> Text.of("fix-title.remove-taint", field);
+      case RAISE_MEMORY -> Text.of("fix-title.raise-memory", object, after);
+      case RAISE_CPU -> Text.of("fix-title.raise-cpu", object, after);
+      case GROW_VOLUME -> Text.of("fix-title.grow-volume", object);
+      case RAISE_QUOTA -> Text.of("fix-title.raise-quota", object, after);
+      case DELETE -> Text.of("fix-title.delete", object);
+      case RERUN -> Text.of("fix-title.rerun", object);
+      case MANUAL -> Text.EMPTY;
+    };
+  }
+
+  private Text fieldTitle() {
+    if (field.equals("/spec/replicas")) {
+      return Text.of("fix-title.scale", object, after);
+    }
+    String name = field.replaceFirst("(/[0-9]+)*$", "").replaceFirst(".*/", "").replace("~1", "/");
+    return Text.of(known ? "fix-title.restore" : "fix-title.correct", name, object);
   }
 }

@@ -376,6 +376,7 @@ public sealed interface Step {
    * @param next runbook that is proposed to users; only with {@code handed-over}
    * @param with its parameters
    * @param verified whether it was measured that the harm is gone; only with {@code done}
+   * @param fix names what an execution of this runbook, or of {@code next}, would do
    */
   record Finish(
       Head head,
@@ -383,25 +384,26 @@ public sealed interface Step {
       Template message,
       Optional<Template> next,
       SortedMap<String, Object> with,
-      Optional<Template> verified)
+      Optional<Template> verified,
+      Optional<Template> fix)
       implements Leaf {
     public Finish {
       with = Collections.unmodifiableSortedMap(new TreeMap<>(with));
     }
 
-    /** One that says nothing about verification. */
+    /** One that names no fix, and says nothing about verification. */
     public Finish(
         Head head,
         FinishOutcome outcome,
         Template message,
         Optional<Template> next,
         SortedMap<String, Object> with) {
-      this(head, outcome, message, next, with, Optional.empty());
+      this(head, outcome, message, next, with, Optional.empty(), Optional.empty());
     }
 
     @Override
     public Finish copy(Head head, Cover cover) {
-      return new Finish(head, outcome, message, next, with, verified);
+      return new Finish(head, outcome, message, next, with, verified, fix);
     }
   }
 }

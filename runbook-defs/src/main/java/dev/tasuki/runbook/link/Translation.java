@@ -176,7 +176,8 @@ public final class Translation {
                     template(name + ".message", f.message()),
                     f.next(),
                     f.with(),
-                    f.verified());
+                    f.verified(),
+                    template(name + ".fix", f.fix()));
             case Step.Leaf _, Step.Composite _, Step.Block _ -> now;
           });
     }

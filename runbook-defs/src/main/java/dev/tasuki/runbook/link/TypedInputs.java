@@ -126,7 +126,8 @@ final class TypedInputs extends Rewriting {
                       finish.next().map(this::parameters).orElse(List.of()),
                       "finish",
                       "with"),
-                  finish.verified());
+                  finish.verified(),
+                  finish.fix());
           case Step.Leaf _, Step.Composite _ -> step;
         });
   }

@@ -61,6 +61,7 @@ public final class StepReads {
         templates(finish.next());
         tree(finish.with());
         templates(finish.verified());
+        templates(finish.fix());
       }
     }
   }

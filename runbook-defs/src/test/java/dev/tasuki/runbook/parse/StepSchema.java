@@ -249,6 +249,8 @@ final class StepSchema {
                 text("With handed-over: the runbook that is proposed to responders."),
                 "with",
                 schema("description", "Parameters of next.", "type", "object"),
+                "fix",
+                text("With done or next: a few words for the button that starts the fix."),
                 "verified",
                 schema(
                     "description",

@@ -32,4 +32,9 @@ public record AlertOrigin(
       Instant since) {
     this(integration, identity, name, summary, link, since, false);
   }
+
+  /** Its name, with its summary if that says more. */
+  public String inWords() {
+    return summary.isBlank() || summary.equals(name) ? name : name + ": " + summary;
+  }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
  *     Where it is present, the run tells the incident how it goes
  * @param triage present for a diagnosis that the triage has started
  * @param agent the AI agent that started it, such as {@code api:holmes}
+ * @param fix present for the fix of a diagnosis
  */
 public record Occasion(
     String incident,
@@ -19,7 +20,8 @@ public record Occasion(
     Optional<String> restrictedTo,
     Optional<String> severity,
     Optional<Triage> triage,
-    Optional<String> agent) {
+    Optional<String> agent,
+    Optional<FixOrigin> fix) {
   private static final int LONGEST = 100;
 
   public Occasion {
@@ -30,7 +32,14 @@ public record Occasion(
 
   public Occasion(
       String incident, boolean drill, Optional<String> restrictedTo, Optional<String> severity) {
-    this(incident, drill, restrictedTo, severity, Optional.empty(), Optional.empty());
+    this(
+        incident,
+        drill,
+        restrictedTo,
+        severity,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** One that is only a label. */
@@ -39,11 +48,16 @@ public record Occasion(
   }
 
   public Occasion startedBy(Triage by) {
-    return new Occasion(incident, drill, restrictedTo, severity, Optional.of(by), agent);
+    return new Occasion(incident, drill, restrictedTo, severity, Optional.of(by), agent, fix);
   }
 
   public Occasion proposedBy(String name) {
-    return new Occasion(incident, drill, restrictedTo, severity, triage, Optional.of(name));
+    return new Occasion(incident, drill, restrictedTo, severity, triage, Optional.of(name), fix);
+  }
+
+  public Occasion fixing(FixOrigin origin) {
+    return new Occasion(
+        incident, drill, restrictedTo, severity, triage, agent, Optional.of(origin));
   }
 
   /** Empty where a run belongs to nothing. */

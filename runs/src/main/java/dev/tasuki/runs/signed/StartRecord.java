@@ -43,6 +43,16 @@ public record StartRecord(
     return occasion.flatMap(Occasion::agent);
   }
 
+  /** The diagnosis whose fix it is. */
+  public Optional<FixOrigin> origin() {
+    return occasion.flatMap(Occasion::fix);
+  }
+
+  /** Whose rights limit the run: the requester, or the member who has opened an alert's fix. */
+  public Person accountable() {
+    return origin().map(FixOrigin::openedBy).orElse(requester);
+  }
+
   /** Whether it is a diagnosis that no person waits for: of a triage, an alert or a schedule. */
   public boolean diagnosesUnattended() {
     return diagnosesUnattended(mode, requester, occasion.flatMap(Occasion::triage));

@@ -3,7 +3,9 @@ package dev.tasuki.runs.view;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Triage;
 import dev.tasuki.values.message.Beside;
@@ -39,6 +41,9 @@ import java.util.regex.Pattern;
  * @param drill whether it is practice
  * @param verified of a run that is done, whether it was measured that the harm is gone; absent if
  *     its runbook does not say
+ * @param finding what its own diagnosis has found
+ * @param fix the title of the fix that it proposes, if its runbook names one
+ * @param origin the diagnosis whose fix it carries out
  */
 public record RunView(
     String id,
@@ -73,6 +78,9 @@ public record RunView(
     Optional<String> agent,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean drill,
     Optional<Boolean> verified,
+    Optional<RunFinding> finding,
+    Optional<String> fix,
+    Optional<FixOrigin> origin,
     @Beside Text wrongText,
     @Beside Text nowText,
     @Beside List<Text> noteTexts) {
@@ -97,7 +105,7 @@ public record RunView(
     noteTexts = Text.beside(notes, noteTexts).stream().map(EarlierViews::note).toList();
   }
 
-  /** A run that says nothing about verification. */
+  /** A run that has no finding, and says nothing about verification. */
   public RunView(
       String id,
       String firstRunId,
@@ -166,6 +174,9 @@ public record RunView(
         agent,
         drill,
         Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
         wrongText,
         nowText,
         noteTexts);
@@ -188,26 +199,36 @@ public record RunView(
 
   /** The same run with what is known of its running steps beyond what it remembers itself. */
   public RunView withProgress(Text nowInstead, List<StepView> stepsInstead) {
-    return with(nowInstead, stepsInstead, locks, answers, noteTexts);
+    return with(nowInstead, stepsInstead, locks, answers, noteTexts, finding);
   }
 
   /** The same run, with what its locks say of it now. */
   public RunView withLocks(List<Lock> locksInstead) {
-    return with(nowText, steps, locksInstead, answers, noteTexts);
+    return with(nowText, steps, locksInstead, answers, noteTexts, finding);
   }
 
   /** The same run with other answers. */
   public RunView withAnswers(List<Answered> answersInstead) {
-    return with(nowText, steps, locks, answersInstead, noteTexts);
+    return with(nowText, steps, locks, answersInstead, noteTexts, finding);
   }
 
   /** The same run with other notes. */
   public RunView withNotes(List<Text> notesInstead) {
-    return with(nowText, steps, locks, answers, notesInstead);
+    return with(nowText, steps, locks, answers, notesInstead, finding);
+  }
+
+  /** The same run with another finding. */
+  public RunView withFinding(Optional<RunFinding> findingInstead) {
+    return with(nowText, steps, locks, answers, noteTexts, findingInstead);
   }
 
   private RunView with(
-      Text now, List<StepView> steps, List<Lock> locks, List<Answered> answers, List<Text> notes) {
+      Text now,
+      List<StepView> steps,
+      List<Lock> locks,
+      List<Answered> answers,
+      List<Text> notes,
+      Optional<RunFinding> finding) {
     return new RunView(
         id,
         firstRunId,
@@ -241,6 +262,9 @@ public record RunView(
         agent,
         drill,
         verified,
+        finding,
+        fix,
+        origin,
         wrongText,
         now,
         notes);

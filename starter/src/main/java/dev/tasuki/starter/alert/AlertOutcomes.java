@@ -98,6 +98,11 @@ final class AlertOutcomes {
     note(alert, outcome, "", "", "", "");
   }
 
+  void resolved(Alert alert) {
+    recent.resolved(alert.identity());
+    noRun(alert, "resolved");
+  }
+
   /** Alerts that were not read. */
   void unread(String outcome, int number, String why) {
     unnamed(outcome, number, why);

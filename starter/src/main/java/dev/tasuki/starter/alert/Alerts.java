@@ -182,6 +182,6 @@ final class Alerts {
               Optional.of("alert:" + integration.name()).filter(_ -> !alert.ofAws())));
     }
     ids.forEach(resolved::tell);
-    outcomes.noRun(alert, "resolved");
+    outcomes.resolved(alert);
   }
 }

@@ -63,6 +63,10 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
         last.triage(),
         last.agent(),
         last.drill(),
+        Optional.empty(),
+        last.finding(),
+        last.fix(),
+        last.origin(),
         wrong,
         now,
         notes);

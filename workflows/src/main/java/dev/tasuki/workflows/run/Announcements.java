@@ -4,6 +4,7 @@ import dev.tasuki.attempt.RunReference;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.Announcement;
+import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.RunView;
@@ -161,7 +162,8 @@ final class Announcements {
   /** Another execution of the run, as before a reset, may have posted more. */
   private Announcement announcement(RunView now) {
     return reminders
-        .announcement(now, reference, messages)
+        .announcement(
+            now.withFinding(now.finding().map(RunFinding::forMessages)), reference, messages)
         .on(occasion)
         .knowing(
             messages, complete && Workflow.getInfo().getRunId().equals(reference.firstRunId()));
@@ -213,7 +215,8 @@ final class Announcements {
     changed = false;
     RunView now = view.get();
     pause.announced(now);
-    RunView compared = now.withAnswers(List.of());
+    // Earlier builds kept no finding, so in a replay a new one alone must not lead to a message.
+    RunView compared = now.withAnswers(List.of()).withFinding(Optional.empty());
     if (sent.equals(Optional.of(compared))) {
       return false;
     }

@@ -220,6 +220,7 @@ public final class SampleRunbooks {
         new Template("so be it"),
         Optional.empty(),
         new TreeMap<>(),
-        Optional.of(new Template(verified)));
+        Optional.of(new Template(verified)),
+        Optional.empty());
   }
 }

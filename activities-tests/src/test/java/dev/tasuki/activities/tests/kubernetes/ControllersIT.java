@@ -309,7 +309,8 @@ class ControllersIT {
     HandlersOnCluster narrow =
         shop.onCluster()
             .handlersOf(
-                HandlersOnCluster.permissions(FindControllers.CONTRACT, TraceFault.CONTRACT).stream()
+                HandlersOnCluster.permissions(FindControllers.CONTRACT, TraceFault.CONTRACT)
+                    .stream()
                     .filter(right -> !Set.of("autoscaling", "flagger.app").contains(right.group()))
                     .toList());
 

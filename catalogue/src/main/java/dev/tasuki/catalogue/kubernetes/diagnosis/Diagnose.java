@@ -156,8 +156,15 @@ public final class Diagnose {
               value = "Metrics and kinds of custom resources that could not be read.",
               example = "[ { what: shop/metrics } ]")
           @Bounds(max = "10")
-          List<Unread> unchecked) {
+          List<Unread> unchecked,
+      @Describe(
+              value =
+                  "The way of requests from their entry to the object of the first related cause.",
+              example = "[ Deployment/web, Deployment/api ]")
+          @Bounds(max = "8")
+          List<String> route) {
     public Output {
+      route = List.copyOf(route);
       series = List.copyOf(series);
       missingSignals = List.copyOf(missingSignals);
       unchecked = List.copyOf(unchecked);

@@ -57,7 +57,11 @@ public record Fix(
     @Describe(
             value = "The fix in words, or the instructions.",
             example = "{ en: A fix would uncordon n1. }")
-        Bilingual text) {
+        Bilingual text,
+    @Describe(
+            value = "The fix in a few words, for a button; empty for `manual`.",
+            example = "{ en: Uncordon n1 }")
+        Bilingual title) {
   public Fix {
     names = List.copyOf(names);
   }

@@ -60,6 +60,7 @@ public final class ExpressionsFit implements Rule {
         case Step.Finish _ -> {
           part.text(scope, "finish", "message");
           part.text(scope, "finish", "next");
+          part.text(scope, "finish", "fix");
           subject
               .sources()
               .scalar(node.step(), "finish", "verified")

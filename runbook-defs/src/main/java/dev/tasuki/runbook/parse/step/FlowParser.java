@@ -76,6 +76,13 @@ public final class FlowParser {
           "verified",
           "\"verified\" says whether a change has worked, so it needs \"outcome: done\"");
     }
+    Optional<Template> fix = reader.text("fix").map(Template::new);
+    if (next.isEmpty() && outcome.filter(word -> word != FinishOutcome.DONE).isPresent()) {
+      file.misplaced(
+          reader,
+          "fix",
+          "\"fix\" names what responders can start next, so it needs \"outcome: done\" or \"next\"");
+    }
     if (reader.find("next").isEmpty()) {
       file.misplaced(reader, "with", "\"with\" gives parameters to \"next\", which is not there");
     }
@@ -88,6 +95,7 @@ public final class FlowParser {
                 new Template(message.orElse("")),
                 next.map(Scalar::text).map(Template::new),
                 with,
-                verified));
+                verified,
+                fix));
   }
 }

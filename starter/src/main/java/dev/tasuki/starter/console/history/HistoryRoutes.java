@@ -11,7 +11,6 @@ import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Reading;
-import dev.tasuki.starter.console.RunbookTitles;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.FormValues;
@@ -19,6 +18,7 @@ import dev.tasuki.starter.console.form.Input;
 import dev.tasuki.starter.console.history.HistoryPage.Listed;
 import dev.tasuki.starter.console.history.HistoryPage.RunList;
 import dev.tasuki.starter.incident.Incidents;
+import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.starter.run.listing.RunIndex;
@@ -185,7 +185,7 @@ final class HistoryRoutes {
                 run ->
                     new Listed(
                         run.summary(),
-                        titles.of(run.run().getWorkflowType(), visit.words()),
+                        titles.of(run.run().getWorkflowType(), visit.words().language()),
                         run.incident()))
             .sorted(Comparator.comparing((Listed it) -> it.run().started()).reversed())
             .toList();
@@ -195,7 +195,7 @@ final class HistoryRoutes {
         all.size() > visit.page() * PAGE,
         found.cut(),
         Charts.outcomes(
-            all.stream().map(Listed::run).toList(), id -> titles.of(id, visit.words())));
+            all.stream().map(Listed::run).toList(), id -> titles.of(id, visit.words().language())));
   }
 
   private List<Input> filters(Visit visit, Instant from, Instant lastDay) {

@@ -9,11 +9,11 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PageReply;
-import dev.tasuki.starter.console.RunbookTitles;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.inbox.WaitingRuns.Row;
 import dev.tasuki.starter.console.run.StepRow;
+import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.run.RunOccasions;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.values.message.ShortText;
@@ -123,7 +123,7 @@ final class InboxRoutes {
   /** Empty for a run that has gone on since it was listed. */
   private Optional<InboxPage.Item> item(
       Visit visit, Person person, Row row, Optional<RunView> known) {
-    String runbook = titles.of(row.summary().runbook(), visit.words());
+    String runbook = titles.of(row.summary().runbook(), visit.words().language());
     if (known.isEmpty()) {
       boolean held = row.summary().state().equals(RunState.HELD.word());
       return Optional.of(item(row, known, held ? "held" : "answer", runbook, runbook, ""));

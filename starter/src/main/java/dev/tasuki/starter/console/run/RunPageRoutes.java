@@ -14,11 +14,11 @@ import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PagePaths;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Reading;
-import dev.tasuki.starter.console.RunbookTitles;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.inbox.WaitingRuns;
 import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.workflows.review.ReviewWorkflow;
@@ -139,7 +139,7 @@ final class RunPageRoutes {
       String runbook = run.proposals().get(at).runbook();
       next.add(
           new RunScreen.Next(
-              titles.of(runbook, visit.words()),
+              titles.of(runbook, visit.words().language()),
               PagePaths.runbook(runbook) + from + "&proposal=" + at));
     }
     return next;

@@ -4,10 +4,10 @@ import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.runbook.search.RunbookSearch;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PageReply;
-import dev.tasuki.starter.console.RunbookTitles;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.runbook.RunbookScreen.Found;
+import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.text.Bounded;
@@ -74,6 +74,6 @@ final class RunbookSearchRoutes {
   }
 
   private Found found(Visit visit, StartableRunbook runbook) {
-    return new Found(titles.definition(runbook, visit.words()), runbook.risk());
+    return new Found(titles.definition(runbook, visit.words().language()), runbook.risk());
   }
 }

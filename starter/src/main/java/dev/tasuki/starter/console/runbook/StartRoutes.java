@@ -18,13 +18,13 @@ import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PagePaths;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.PageWords;
-import dev.tasuki.starter.console.RunbookTitles;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.Input;
 import dev.tasuki.starter.console.form.ParameterInputs;
+import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.plan.Plans;
@@ -107,7 +107,7 @@ final class StartRoutes {
   private PageReply form(Visit visit, String id, StartRequest given) {
     PageWords words = visit.words();
     StartableRunbook startable = runbooks.get(id);
-    RunbookDefinition runbook = titles.definition(startable, words);
+    RunbookDefinition runbook = titles.definition(startable, words.language());
     List<String> places = places(runbook.target());
     List<String> modes = Stream.of(Mode.values()).map(Mode::word).toList();
     Input target =
@@ -162,7 +162,7 @@ final class StartRoutes {
     return new PageReply.Screen(
         "plan",
         new RunbookScreen.Plan(
-            titles.of(id, words),
+            titles.of(id, words.language()),
             plan,
             request,
             needsTyping(request, plan)

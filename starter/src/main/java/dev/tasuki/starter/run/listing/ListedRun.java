@@ -68,6 +68,26 @@ public record ListedRun(WorkflowExecutionMetadata run) {
     return memo(RunMemo.INCIDENT);
   }
 
+  /** The diagnosis whose fix it is. */
+  public Optional<String> fixOf() {
+    return memo(RunMemo.FIX_OF);
+  }
+
+  /** Whether the triage of an incident has started it. */
+  public boolean isOfTriage() {
+    return memo(RunMemo.TRIAGE).isPresent();
+  }
+
+  /** The digest of the identity of its alert. */
+  public Optional<String> alert() {
+    return memo(RunMemo.ALERT);
+  }
+
+  /** When its alert began, or else the run itself. */
+  public Instant since() {
+    return memo(RunMemo.ALERT_SINCE).flatMap(ListedRun::instant).orElseGet(this::started);
+  }
+
   /** The temporary measure that the run is there to end. */
   Optional<String> temporary() {
     return memo(RunMemo.TEMPORARY);

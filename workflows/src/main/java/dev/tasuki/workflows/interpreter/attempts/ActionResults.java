@@ -54,6 +54,9 @@ final class ActionResults {
           StepState.FAILED);
       return;
     }
+    if (!answer.kept() && !node.aside()) {
+      KeptFindings.take(run, node.action().action(), answer.output());
+    }
     try {
       keep(node, step, answer);
     } catch (RunbookException e) {

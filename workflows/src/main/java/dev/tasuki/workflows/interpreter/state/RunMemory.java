@@ -1,6 +1,7 @@
 package dev.tasuki.workflows.interpreter.state;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -53,6 +54,12 @@ public final class RunMemory {
 
   /** What the {@code finish} that ended an execution said; absent if it said nothing. */
   public Optional<Boolean> verified = Optional.empty();
+
+  /** The title of the fix that the {@code finish} has named. */
+  public Optional<String> fix = Optional.empty();
+
+  /** What its diagnosis has found. It is only shown. */
+  public Optional<RunFinding> finding = Optional.empty();
 
   public Optional<RunState> outcome = Optional.empty();
   private String message = "";

@@ -178,6 +178,9 @@ public final class RunViews {
         start.agent(),
         start.occasion().filter(Occasion::drill).isPresent(),
         run.memory.verified.filter(_ -> state == RunState.DONE),
+        run.memory.finding,
+        run.memory.fix,
+        start.origin(),
         wrong,
         now,
         notes);
@@ -185,17 +188,13 @@ public final class RunViews {
 
   private Text wrong(Open open) {
     List<Text> wrong = new ArrayList<>();
-    run.start.body().alert().map(RunViews::inWords).map(Text::literal).ifPresent(wrong::add);
+    run.start.body().alert().map(AlertOrigin::inWords).map(Text::literal).ifPresent(wrong::add);
     run.alertOver().ifPresent(wrong::add);
     open.holds().forEach(hold -> wrong.add(Text.join(": ", hold.path(), hold.whyText())));
     if (run.memory.ending.isPresent() && !run.memory.ending.get().outcome().good()) {
       wrong.add(run.memory.ending.get().messageText());
     }
     return Run.cut(Text.join(" · ", wrong), 1000);
-  }
-
-  private static String inWords(AlertOrigin alert) {
-    return alert.summary().isBlank() ? alert.name() : alert.name() + ": " + alert.summary();
   }
 
   private List<RunView.Change> changes() {

@@ -19,6 +19,8 @@ import java.util.SortedMap;
 
 /** The steps that only evaluate expressions: {@code set}, {@code assert}, {@code finish}. */
 final class ExpressionSteps {
+  private static final int LONGEST_FIX = 150;
+
   private final Run run;
 
   ExpressionSteps(Run run) {
@@ -71,6 +73,12 @@ final class ExpressionSteps {
       }
       if (run.memory.ending.isEmpty()) {
         run.memory.verified = verified;
+        run.memory.fix =
+            finish
+                .fix()
+                .map(title -> Expressions.report(title, run.scope.of(node)))
+                .map(title -> Text.literal(title).oneLine().cut(LONGEST_FIX).english())
+                .filter(title -> !title.isBlank());
       }
       if (finish.next().isPresent()) {
         run.propose(node, run.text(node, finish.next().get()), finish.with());

@@ -59,6 +59,12 @@ public final class RunMemo {
   /** The incident that the run tells how it goes. */
   public static final String INCIDENT = "incident";
 
+  /** The id of the diagnosis whose fix the run is. */
+  public static final String FIX_OF = "fixOf";
+
+  /** The id of the triage that has started the diagnosis. */
+  public static final String TRIAGE = "triage";
+
   /** The only group that may know of the run. */
   public static final String RESTRICTED = IncidentWorkflow.RESTRICTED;
 
@@ -85,6 +91,8 @@ public final class RunMemo {
         .filter(it -> it.severity().isPresent())
         .ifPresent(it -> memo.put(INCIDENT, it.incident()));
     memo.putAll(IncidentWorkflow.memoOf(start.occasion().flatMap(Occasion::restrictedTo)));
+    start.origin().ifPresent(origin -> memo.put(FIX_OF, origin.diagnosis()));
+    start.occasion().flatMap(Occasion::triage).ifPresent(triage -> memo.put(TRIAGE, triage.run()));
     start.bundle().ifPresent(bundle -> memo.put(BUNDLE, bundle));
     start
         .alert()

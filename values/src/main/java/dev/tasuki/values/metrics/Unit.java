@@ -1,9 +1,10 @@
-package dev.tasuki.diagnosis.metrics;
+package dev.tasuki.values.metrics;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The unit of a signal. */
 public enum Unit {
@@ -47,5 +48,10 @@ public enum Unit {
 
   private static String rounded(double value) {
     return BigDecimal.valueOf(value).round(new MathContext(3)).stripTrailingZeros().toPlainString();
+  }
+
+  /** An unknown word, as of a later release, stands for a plain number. */
+  public static Unit of(String word) {
+    return Stream.of(values()).filter(unit -> unit.word().equals(word)).findFirst().orElse(COUNT);
   }
 }

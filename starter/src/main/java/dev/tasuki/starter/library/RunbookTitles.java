@@ -1,10 +1,8 @@
-package dev.tasuki.starter.console;
+package dev.tasuki.starter.library;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.tasuki.runbook.definition.RunbookDefinition;
-import dev.tasuki.starter.library.Runbooks;
-import dev.tasuki.starter.library.StartableRunbook;
 import jakarta.inject.Singleton;
 import java.util.Locale;
 import java.util.Map;
@@ -23,19 +21,19 @@ public final class RunbookTitles {
   }
 
   /** The id itself where no such runbook is loaded. */
-  public String of(String id, PageWords words) {
+  public String of(String id, Locale language) {
     return (runbooks.loaded() ? runbooks.find(id) : Optional.<StartableRunbook>empty())
-        .map(found -> definition(found, words).title())
+        .map(found -> definition(found, language).title())
         .orElse(id);
   }
 
-  public RunbookDefinition definition(StartableRunbook runbook, PageWords words) {
+  public RunbookDefinition definition(StartableRunbook runbook, Locale language) {
     return translated
         .asMap()
         .computeIfAbsent(runbook, _ -> new ConcurrentHashMap<>())
         .computeIfAbsent(
-            words.language(),
-            language ->
+            language,
+            _ ->
                 runbook
                     .source()
                     .map(it -> it.definition(language.getLanguage()))

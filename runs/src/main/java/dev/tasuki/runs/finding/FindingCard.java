@@ -1,0 +1,165 @@
+package dev.tasuki.runs.finding;
+
+import dev.tasuki.record.Mode;
+import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.signed.FixOrigin;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.ShortText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What the terminal, Slack, the console and agents show of a run's finding, in one language. They
+ * only lay it out. Nothing is escaped, and what is not known is empty.
+ *
+ * @param alert that has led to the run
+ * @param object at fault, with its namespace
+ * @param cause the likeliest, or else how the diagnosis has ended
+ * @param named whether a rule has named that cause
+ * @param advice what would fix it, or what to do by hand
+ * @param change the value that the fix would replace, and the new one
+ * @param remark what the run says beyond its diagnosis
+ * @param commands that only read, for copying
+ * @param recovery the last measurement of the harm after a change
+ */
+public record FindingCard(
+    String alert,
+    String object,
+    String harm,
+    String cause,
+    boolean named,
+    List<String> evidence,
+    String advice,
+    Optional<ValueChange> change,
+    String remark,
+    List<String> route,
+    List<String> otherCauses,
+    List<String> leads,
+    List<String> unchecked,
+    List<String> commands,
+    String recovery) {
+  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][-A-Za-z0-9./]*");
+
+  /** One value before and after a fix. */
+  public record ValueChange(String before, String after) {}
+
+  /** Absent for a run that has diagnosed nothing, and that no diagnosis has led to. */
+  public static Optional<FindingCard> of(RunView run, Locale language) {
+    Optional<RunFinding.FoundFault> first =
+        run.finding().flatMap(it -> it.causes().stream().findFirst());
+    String result =
+        run.state().ended() && run.changes().isEmpty() && concludes(run)
+            ? run.result().in(language)
+            : "";
+    String cause =
+        first
+            .map(it -> it.summary().in(language))
+            .or(() -> run.origin().map(FixOrigin::finding))
+            .orElse(result);
+    String recovery =
+        run.finding().flatMap(RunFinding::recovery).map(it -> it.summary().in(language)).orElse("");
+    if (cause.isEmpty() && recovery.isEmpty()) {
+      return Optional.empty();
+    }
+    String harm =
+        run.finding()
+            .flatMap(RunFinding::harm)
+            .map(it -> it.in(language))
+            .filter(it -> !cause.contains(it))
+            .orElse("");
+    return Optional.of(
+        new FindingCard(
+            run.alert().map(AlertOrigin::inWords).orElse(""),
+            first.map(FindingCard::place).orElse(""),
+            harm,
+            cause,
+            first.isPresent(),
+            first.stream()
+                .flatMap(it -> it.evidence().stream())
+                .map(it -> it.in(language))
+                .filter(it -> !harm.contains(it))
+                .toList(),
+            first.map(it -> it.fix().in(language)).orElse(""),
+            first
+                .filter(it -> !it.before().equals(it.after()))
+                .map(it -> new ValueChange(it.before(), it.after())),
+            first.isEmpty() && run.origin().isEmpty()
+                ? ""
+                : without(result, all(run, RunFinding::texts).toList()),
+            all(run, RunFinding::route).toList(),
+            all(run, RunFinding::causes).skip(1).map(it -> it.summary().in(language)).toList(),
+            all(run, RunFinding::leads)
+                .map(it -> it.in(language))
+                .filter(it -> !cause.contains(it))
+                .toList(),
+            all(run, RunFinding::unchecked).toList(),
+            first.map(FindingCard::commands).orElse(List.of()),
+            recovery));
+  }
+
+  /** The first sentence of the cause, for a row of a list. */
+  public String causeInOneLine() {
+    Matcher end = Pattern.compile("[.](?= [A-Z0-9])|。").matcher(cause);
+    return ShortText.of(named && end.find() ? cause.substring(0, end.end()) : cause, 300);
+  }
+
+  /** Whether its last message tells what it has found, and not what became of a change. */
+  private static boolean concludes(RunView run) {
+    return run.state() == RunState.HANDED_OVER
+        || (run.mode() == Mode.DIAGNOSE && run.state() == RunState.DONE);
+  }
+
+  private static <T> Stream<T> all(RunView run, Function<RunFinding, List<T>> part) {
+    return run.finding().map(part).stream().flatMap(List::stream);
+  }
+
+  /** A run's message quotes its diagnoses, and may have been cut within one of them. */
+  private static String without(String message, List<FindingText> quoted) {
+    String rest = message;
+    for (String paragraph :
+        quoted.stream()
+            .flatMap(it -> Stream.of(it.en(), it.ja()))
+            .filter(it -> !it.isEmpty())
+            .toList()) {
+      rest = rest.replace(paragraph, "").strip();
+      if (rest.endsWith("…") && paragraph.startsWith(rest.substring(0, rest.length() - 1))) {
+        return "";
+      }
+    }
+    return rest;
+  }
+
+  private static String place(RunFinding.FoundFault cause) {
+    return cause.namespace().isEmpty() ? cause.object() : cause.namespace() + "/" + cause.object();
+  }
+
+  /**
+   * Names come from the cluster, so a command is offered only if a shell reads them as plain words.
+   */
+  private static List<String> commands(RunFinding.FoundFault cause) {
+    if (!cause.object().contains("/")
+        || cause.kind().equals("aws")
+        || !Stream.of(cause.namespace(), cause.object(), cause.pod(), cause.container())
+            .allMatch(it -> it.isEmpty() || PLAIN.matcher(it).matches())) {
+      return List.of();
+    }
+    String namespace = cause.namespace().isEmpty() ? "" : " -n " + cause.namespace();
+    List<String> commands =
+        new ArrayList<>(List.of("kubectl describe " + cause.object() + namespace));
+    if (!cause.pod().isEmpty() && !namespace.isEmpty()) {
+      commands.add(
+          "kubectl logs "
+              + cause.pod()
+              + (cause.container().isEmpty() ? "" : " -c " + cause.container())
+              + namespace);
+    }
+    return commands;
+  }
+}

@@ -1,0 +1,61 @@
+package dev.tasuki.runs.finding;
+
+import dev.tasuki.record.Mode;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * A start that follows from a run that is over.
+ *
+ * @param number its place among the offers of that run, from 0
+ * @param title what it would do, if the runbook says so
+ */
+public record FixOffer(
+    int number, String runbook, SortedMap<String, Object> parameters, Optional<String> title) {
+  public FixOffer {
+    parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+  }
+
+  /** The execution of what the run has only looked at, and then the runbooks that it proposes. */
+  public static List<FixOffer> of(RunView run) {
+    List<FixOffer> offers = new ArrayList<>();
+    if (run.mode() != Mode.EXECUTE && run.state() == RunState.DONE) {
+      offers.add(new FixOffer(0, run.runbook(), run.parametersForExecution(), run.fix()));
+    }
+    for (RunView.Proposal next :
+        run.state().ended() ? run.proposals() : List.<RunView.Proposal>of()) {
+      // The finish that has named the fix has made the last proposal.
+      boolean named = run.state() == RunState.HANDED_OVER && next.equals(run.proposals().getLast());
+      offers.add(
+          new FixOffer(
+              offers.size(),
+              next.runbook(),
+              run.triage().map(it -> it.forExecution(next.parameters())).orElse(next.parameters()),
+              run.fix().filter(_ -> named)));
+    }
+    return offers;
+  }
+
+  /** With the title of its runbook, unless it has one of its own. */
+  public FixOffer titled(UnaryOperator<String> titles) {
+    return new FixOffer(
+        number, runbook, parameters, title.or(() -> Optional.of(titles.apply(runbook))));
+  }
+
+  /**
+   * Whether one click approves a request of this run: its approver has chosen the fix, or reads the
+   * finding above it.
+   */
+  public static boolean isApprovedAtOnce(RunView run, RunView.Question question) {
+    return run.origin().isPresent()
+        && question.confirm().isEmpty()
+        && List.of("temporary", "reversible", "disruptive").contains(question.risk());
+  }
+}

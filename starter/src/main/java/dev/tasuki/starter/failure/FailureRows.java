@@ -1,0 +1,179 @@
+package dev.tasuki.starter.failure;
+
+import dev.tasuki.protocol.api.OpenFailure;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runs.finding.FindingCard;
+import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.ShortText;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Makes one row of all runs that have found the same cause.
+ *
+ * @param all the recent runs
+ * @param views of some of them, by id
+ * @param titles of runbooks, by id
+ */
+record FailureRows(
+    List<Listed> all, Map<String, RunView> views, Locale language, UnaryOperator<String> titles) {
+  private static final int PARTS_OF_AN_ID = 3;
+  private static final Comparator<Listed> OLDEST_FIRST =
+      Comparator.comparing(run -> run.summary().started());
+
+  /**
+   * A run as Temporal lists it.
+   *
+   * @param alert the digest of its alert's identity
+   * @param triaged the incident whose triage has started it
+   * @param fixOf the diagnosis whose fix it is
+   */
+  record Listed(
+      RunSummary summary,
+      String environment,
+      Instant since,
+      Optional<String> alert,
+      Optional<String> triaged,
+      Optional<String> fixOf) {
+    boolean isChild() {
+      return summary.id().split(":", -1).length > PARTS_OF_AN_ID;
+    }
+
+    /** It has found nothing wrong, or has made a change that is not known to have been in vain. */
+    boolean isSettled() {
+      return summary.state().equals(RunState.NO_ACTION.word())
+          || (summary.shownState().equals(RunState.DONE.word())
+              && summary.mode().equals(Mode.EXECUTE.word()));
+    }
+  }
+
+  /**
+   * The runs of alerts that are not over, and of incidents that go on, the newest first.
+   *
+   * @param resolved when each alert was last reported as resolved
+   */
+  static List<Listed> open(
+      List<Listed> all, Map<String, Instant> resolved, Predicate<String> isActive) {
+    return all.stream()
+        .filter(run -> !run.isChild() && run.fixOf().isEmpty() && !run.isSettled())
+        .filter(
+            run ->
+                run.alert()
+                    .map(
+                        alert ->
+                            resolved
+                                .getOrDefault(alert, Instant.MIN)
+                                .isBefore(run.summary().started()))
+                    .orElseGet(() -> run.triaged().filter(isActive).isPresent()))
+        .sorted(OLDEST_FIRST.reversed())
+        .toList();
+  }
+
+  List<OpenFailure> of(List<Listed> open) {
+    Map<List<Object>, List<Listed>> byCause =
+        open.stream()
+            .filter(this::hasSomethingToSay)
+            .collect(Collectors.groupingBy(this::cause, LinkedHashMap::new, Collectors.toList()));
+    return byCause.values().stream().flatMap(runs -> row(runs).stream()).toList();
+  }
+
+  /** A triage also starts diagnoses that find nothing. */
+  private boolean hasSomethingToSay(Listed run) {
+    return run.alert().isPresent()
+        || view(run)
+            .filter(
+                it ->
+                    !FixOffer.of(it).isEmpty() || card(run).filter(FindingCard::named).isPresent())
+            .isPresent();
+  }
+
+  private List<Object> cause(Listed run) {
+    Object cause =
+        view(run)
+            .map(
+                view ->
+                    view.finding()
+                        .flatMap(it -> it.causes().stream().findFirst())
+                        .<Object>map(
+                            first -> List.of(first.kind(), first.namespace(), first.object()))
+                        .orElseGet(() -> List.of(view.runbook(), view.parametersForExecution())))
+            .orElse(run.summary().id());
+    return List.of(run.summary().target(), cause);
+  }
+
+  /** Absent if a fix has worked since the latest of these runs began. */
+  private Optional<OpenFailure> row(List<Listed> runs) {
+    Set<String> ids = runs.stream().map(run -> run.summary().id()).collect(Collectors.toSet());
+    Optional<Listed> fix =
+        all.stream()
+            .filter(run -> !run.isChild() && run.fixOf().filter(ids::contains).isPresent())
+            .max(OLDEST_FIRST);
+    Instant latest = runs.getFirst().summary().started();
+    if (fix.filter(it -> it.isSettled() && it.summary().ended().filter(latest::isAfter).isEmpty())
+        .isPresent()) {
+      return Optional.empty();
+    }
+    // One runbook may have a fix for the cause that another has handed over.
+    Listed shown =
+        runs.stream().filter(run -> !offers(run).isEmpty()).findFirst().orElse(runs.getFirst());
+    boolean underWay = fix.filter(it -> it.summary().ended().isEmpty()).isPresent();
+    Optional<FindingCard> card = card(shown);
+    return Optional.of(
+        new OpenFailure(
+            shown.summary(),
+            titles.apply(shown.summary().runbook()),
+            shown.environment(),
+            runs.stream().map(Listed::since).min(Comparator.naturalOrder()).orElseThrow(),
+            runs.stream()
+                .flatMap(run -> view(run).flatMap(RunView::alert).stream())
+                .map(AlertOrigin::name)
+                .distinct()
+                .toList(),
+            card.map(FindingCard::object).orElse(""),
+            card.map(FindingCard::harm)
+                .filter(harm -> !harm.isEmpty())
+                .or(
+                    () ->
+                        view(shown)
+                            .flatMap(RunView::alert)
+                            .filter(it -> !it.summary().equals(it.name()))
+                            .map(AlertOrigin::summary))
+                .orElse(""),
+            card.map(FindingCard::causeInOneLine)
+                .or(
+                    () ->
+                        view(shown)
+                            .filter(it -> it.state().ended())
+                            .map(it -> ShortText.of(it.result().in(language), 300)))
+                .orElse(""),
+            underWay ? List.of() : offers(shown),
+            fix.filter(it -> !it.isSettled()).map(Listed::summary)));
+  }
+
+  private List<FixOffer> offers(Listed run) {
+    return view(run).map(FixOffer::of).orElse(List.of()).stream()
+        .map(offer -> offer.titled(titles))
+        .toList();
+  }
+
+  private Optional<FindingCard> card(Listed run) {
+    return view(run).flatMap(view -> FindingCard.of(view, language));
+  }
+
+  private Optional<RunView> view(Listed run) {
+    return Optional.ofNullable(views.get(run.summary().id()));
+  }
+}

@@ -1,0 +1,187 @@
+package dev.tasuki.workflows.interpreter.attempts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.aws.DiagnoseAws;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.MeasureRecovery;
+import dev.tasuki.runs.finding.FindingText;
+import dev.tasuki.runs.finding.RunFinding;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.workflows.interpreter.context.Run;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the finding of a run from the whole answers of its diagnoses. The answers are read as
+ * trees, because those in the history of an earlier release lack fields.
+ */
+final class KeptFindings {
+  private static final FindingText NOTHING = new FindingText("", "");
+  private static final int LONGEST_VALUE = 200;
+  private static final int MOST_CHANGES = 8;
+
+  private KeptFindings() {}
+
+  static void take(Run run, String action, Map<String, Object> output) {
+    run.memory.finding =
+        after(run.memory.finding, action, output, run.now, !run.memory.stack.isEmpty());
+  }
+
+  /**
+   * The first diagnosis that names a cause counts.
+   *
+   * @param changed whether the run has begun to change something, so that a diagnosis only checks
+   *     the result
+   */
+  static Optional<RunFinding> after(
+      Optional<RunFinding> kept,
+      String action,
+      Map<String, Object> output,
+      Instant now,
+      boolean changed) {
+    if (action.equals(MeasureRecovery.CONTRACT.name())) {
+      return Optional.of(
+          kept.orElseGet(() -> plain(now, List.of(), List.of(), List.of()))
+              .with(recovery(tree(output))));
+    }
+    if (changed) {
+      return kept;
+    }
+    if (action.equals(DiagnoseAws.CONTRACT.name())) {
+      RunFinding ofAws = ofAws(tree(output), now);
+      return Optional.of(kept.map(earlier -> earlier.and(ofAws)).orElse(ofAws));
+    }
+    if (!action.equals(Diagnose.CONTRACT.name())) {
+      return kept;
+    }
+    RunFinding found = ofCluster(tree(output), now);
+    return kept.filter(earlier -> !earlier.causes().isEmpty() || found.causes().isEmpty())
+        .or(() -> Optional.of(found));
+  }
+
+  private static RunFinding ofCluster(JsonNode answer, Instant now) {
+    Map<Boolean, List<JsonNode>> causes =
+        each(answer, "causes")
+            .collect(Collectors.partitioningBy(one -> one.path("related").asBoolean()));
+    return new RunFinding(
+        now,
+        List.of(text(answer.path("finding"))),
+        Optional.of(text(answer.path("harm")))
+            .filter(harm -> answer.path("harmed").asBoolean() && !harm.equals(NOTHING)),
+        causes.getOrDefault(true, List.of()).stream().map(KeptFindings::cause).toList(),
+        each(answer, "route").map(JsonNode::asText).toList(),
+        each(answer, "changes").limit(MOST_CHANGES).map(KeptFindings::change).toList(),
+        each(answer, "series").map(KeptFindings::series).toList(),
+        Stream.concat(causes.getOrDefault(false, List.of()).stream(), each(answer, "leads"))
+            .map(one -> text(one.path("summary")))
+            .toList(),
+        Stream.concat(each(answer, "unread"), each(answer, "unchecked"))
+            .map(one -> one.path("what").asText())
+            .toList(),
+        Optional.empty());
+  }
+
+  private static RunFinding ofAws(JsonNode answer, Instant now) {
+    FindingText said = text(answer.path("finding"));
+    String resources =
+        each(answer, "causes").map(JsonNode::asText).collect(Collectors.joining(", "));
+    return resources.isEmpty()
+        ? plain(now, List.of(said), List.of(), List.of(said))
+        : plain(
+            now,
+            List.of(said),
+            List.of(
+                new RunFinding.FoundFault(
+                    "aws", "", resources, "", "", said, List.of(), NOTHING, "", "")),
+            List.of());
+  }
+
+  private static RunFinding plain(
+      Instant now,
+      List<FindingText> texts,
+      List<RunFinding.FoundFault> causes,
+      List<FindingText> leads) {
+    return new RunFinding(
+        now,
+        texts,
+        Optional.empty(),
+        causes,
+        List.of(),
+        List.of(),
+        List.of(),
+        leads,
+        List.of(),
+        Optional.empty());
+  }
+
+  private static RunFinding.FoundFault cause(JsonNode cause) {
+    JsonNode fix = cause.path("fix");
+    return new RunFinding.FoundFault(
+        cause.path("kind").asText(),
+        cause.path("namespace").asText(),
+        cause.path("object").asText(),
+        cause.path("pod").asText(),
+        cause.path("container").asText(),
+        text(cause.path("summary")),
+        Stream.concat(each(cause, "evidence"), each(cause, "symptoms"))
+            .map(KeptFindings::text)
+            .distinct()
+            .toList(),
+        text(fix.path("text")),
+        ShortText.of(fix.path("before").asText(), LONGEST_VALUE),
+        ShortText.of(fix.path("after").asText(), LONGEST_VALUE));
+  }
+
+  private static RunFinding.RecentChange change(JsonNode change) {
+    return new RunFinding.RecentChange(
+        time(change.path("at")),
+        change.path("object").asText(),
+        change.path("by").asText(),
+        change.path("field").asText(),
+        change.path("before").asText(),
+        change.path("after").asText());
+  }
+
+  private static RunFinding.Remeasured recovery(JsonNode answer) {
+    return new RunFinding.Remeasured(
+        answer.path("gone").asBoolean(),
+        text(answer.path("summary")),
+        each(answer, "series").map(KeptFindings::series).findFirst());
+  }
+
+  private static RunFinding.Measured series(JsonNode series) {
+    return new RunFinding.Measured(
+        series.path("signal").asText(),
+        series.path("unit").asText(),
+        series.path("object").asText(),
+        text(series.path("title")),
+        time(series.path("since")),
+        series.path("usual").asDouble(),
+        each(series, "points")
+            .map(
+                point ->
+                    new RunFinding.Sample(time(point.path("at")), point.path("value").asDouble()))
+            .toList());
+  }
+
+  private static FindingText text(JsonNode both) {
+    return new FindingText(both.path("en").asText(), both.path("ja").asText());
+  }
+
+  private static Instant time(JsonNode time) {
+    return time.isTextual() ? Instant.parse(time.asText()) : Instant.EPOCH;
+  }
+
+  private static Stream<JsonNode> each(JsonNode parent, String list) {
+    return parent.path(list).valueStream();
+  }
+
+  private static JsonNode tree(Map<String, Object> output) {
+    return Json.mapper().valueToTree(output);
+  }
+}
