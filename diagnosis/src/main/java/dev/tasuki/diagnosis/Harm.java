@@ -10,6 +10,7 @@ import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.metrics.SnapshotMetrics;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import dev.tasuki.values.message.Text;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +46,14 @@ record Harm(boolean seen, boolean ofRequests, Text text, Optional<KeptSeries> se
     }
     if (rise.isPresent()) {
       return new Harm(true, true, rise.get().text(), rise.map(SeriesExcerpt::of));
+    }
+    Optional<List<FailingRequests>> ended =
+        situation.path().stream()
+            .map(situation.traffic()::ended)
+            .filter(some -> !some.isEmpty())
+            .max(Comparator.comparingLong(FailingRequests::count));
+    if (ended.isPresent()) {
+      return new Harm(false, Phrases.failed(ended.get()));
     }
     if (situation.path().stream().anyMatch(one -> measured.of(one, Signal.LATENCY).isPresent())) {
       return new Harm(false, Text.of("diagnosis.harm-measured"));

@@ -38,9 +38,23 @@ record MeasuredCauses(
           fold(other, cause);
         }
       }
-      ofWorkloads.put(
-          workload, Stream.concat(causesOf(workload).stream(), Stream.of(cause)).toList());
+      explain(workload, cause);
+      if (suspect.kind() == CauseKind.TRAFFIC) {
+        failingCallers(workload).forEach(caller -> explain(caller, cause));
+      }
     }
+  }
+
+  private void explain(Workload workload, FoundCause cause) {
+    ofWorkloads.put(
+        workload, Stream.concat(causesOf(workload).stream(), Stream.of(cause)).toList());
+  }
+
+  private Stream<Workload> failingCallers(Workload called) {
+    return measured.situation().calls().stream()
+        .filter(call -> call.fails() && measured.situation().backends(call).contains(called))
+        .flatMap(call -> call.caller().stream())
+        .distinct();
   }
 
   private List<FoundCause> causesOf(Workload workload) {

@@ -1,5 +1,6 @@
 package dev.tasuki.diagnosis;
 
+import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.metrics.Series;
 import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
@@ -122,6 +123,29 @@ final class MeasuredShop {
     return setting(
             "Pod/" + name, "/status/containerStatuses/0/state/running/startedAt", "'" + at + "'")
         .setting("Pod/" + name, "/metadata/creationTimestamp", "'" + at + "'");
+  }
+
+  /** The only lines in the log of its pods. */
+  MeasuredShop logging(String name, LogEvent... events) {
+    Map<String, List<LogEvent>> logs = new HashMap<>(objects.logs());
+    logs.replaceAll((key, lines) -> key.contains("/Pod/" + name) ? List.of(events) : lines);
+    objects =
+        new Snapshot(
+            objects.at(),
+            objects.asked(),
+            objects.objects(),
+            logs,
+            objects.answered(),
+            objects.unread());
+    return this;
+  }
+
+  String pod(String name) {
+    return objects.objects().stream()
+        .filter(one -> one.id().startsWith("Pod/" + name))
+        .findFirst()
+        .orElseThrow()
+        .name();
   }
 
   private String container(String name) {

@@ -243,6 +243,26 @@ final class MetricRulesTest {
   }
 
   @Test
+  void aLeakIsOfItsReleaseIfTheOneBeforeGrewFarMoreSlowly() {
+    expect(
+        shop ->
+            shop.released("api", 6)
+                .with(
+                    MEMORY,
+                    "api",
+                    ago -> MI * (ago > 6 ? 40 - .5 * (ago - 6) : 40 + 10 * (6 - ago))),
+        "memory-leak Deployment/api roll-back");
+    expect(
+        shop ->
+            shop.released("api", 6)
+                .with(
+                    MEMORY,
+                    "api",
+                    ago -> MI * (ago > 6 ? 40 - .5 * (ago - 6) : 40 + .5 * (6 - ago))));
+    expect(shop -> shop.released("api", 15).with(MEMORY, "api", ago -> MI * (160 - 5 * ago)));
+  }
+
+  @Test
   void aVolumeFillsIfItsSpaceKeepsFallingAndWasNeverFreed() {
     UnaryOperator<MeasuredShop> mounted =
         shop ->

@@ -160,7 +160,11 @@ public record Rise(
 
   /** As far as the two series can tell, it did not begin after the other. */
   public boolean beganBy(Rise other) {
-    return !since.minus(blur()).isAfter(other.since());
+    return beganBy(other.since());
+  }
+
+  public boolean beganBy(Instant time) {
+    return !since.minus(blur()).isAfter(time);
   }
 
   public boolean beganWith(Rise other) {

@@ -115,6 +115,24 @@ public record Series(
                 values.subList(0, count)));
   }
 
+  /** Without its earlier values; absent if it had ended by then. */
+  public Optional<Series> since(Instant time) {
+    int size = times.size();
+    int first = size - between(time, end()).size();
+    return first == size
+        ? Optional.empty()
+        : Optional.of(
+            new Series(
+                signal,
+                source,
+                namespace,
+                object,
+                part,
+                window,
+                times.subList(first, size),
+                values.subList(first, size)));
+  }
+
   public String shown(double value) {
     return signal.unit().shown(value);
   }

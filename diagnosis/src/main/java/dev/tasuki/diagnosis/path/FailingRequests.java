@@ -3,9 +3,14 @@ package dev.tasuki.diagnosis.path;
 import dev.tasuki.diagnosis.log.LogEvent;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.time.Instant;
+import java.util.List;
 
 /** The requests of one route that a workload answers with one failing status. */
 public record FailingRequests(Workload workload, LogEvent event, LogEvent.Answers answers) {
+  public static long count(List<FailingRequests> failures) {
+    return failures.stream().mapToLong(one -> one.event().count()).sum();
+  }
+
   /** Its log shows the time before they began. */
   public boolean areNew() {
     return event.surged() || answers.servedBefore() > 0;

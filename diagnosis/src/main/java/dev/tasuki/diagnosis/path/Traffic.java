@@ -29,6 +29,7 @@ public final class Traffic {
 
   private final Cluster cluster;
   private final List<FailingRequests> failing = new ArrayList<>();
+  private final List<FailingRequests> ended = new ArrayList<>();
   private final Map<Workload, Long> served = new HashMap<>();
 
   Traffic(Cluster cluster, List<Workload> workloads) {
@@ -44,14 +45,28 @@ public final class Traffic {
       LogEvent.Answers answers = event.answers().orElseThrow();
       if (answers.status() < 400 && event.at().plus(LATELY).isAfter(now)) {
         served.merge(workload, event.count(), Long::sum);
-      } else if (answers.status() >= 400 && event.goesOn(now)) {
+      } else if (answers.status() >= 400) {
         failures.add(new FailingRequests(workload, event, answers));
       }
     }
-    failures.removeIf(one -> haveEnded(one) || areUsual(one));
-    if (failures.stream().mapToLong(one -> one.event().count()).sum() >= ErrorLine.TELLING) {
-      failing.addAll(failures);
+    failures.removeIf(this::areUsual);
+    failing.addAll(
+        ifTelling(
+            failures.stream().filter(one -> one.event().goesOn(now) && !haveEnded(one)).toList()));
+    if (failing(workload).isEmpty()) {
+      ended.addAll(
+          ifTelling(
+              failures.stream()
+                  .filter(
+                      one ->
+                          one.answers().status() >= 500
+                              && one.event().at().plus(LATELY).isAfter(now))
+                  .toList()));
     }
+  }
+
+  private static List<FailingRequests> ifTelling(List<FailingRequests> failures) {
+    return FailingRequests.count(failures) >= ErrorLine.TELLING ? failures : List.of();
   }
 
   private List<LogEvent> events(Workload workload) {
@@ -103,6 +118,11 @@ public final class Traffic {
 
   public List<FailingRequests> failing(Workload workload) {
     return failing.stream().filter(one -> one.workload().equals(workload)).toList();
+  }
+
+  /** Its server errors of the last minutes, if none of its routes keeps failing. */
+  public List<FailingRequests> ended(Workload workload) {
+    return ended.stream().filter(one -> one.workload().equals(workload)).toList();
   }
 
   public boolean fails() {

@@ -23,6 +23,7 @@ import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -156,6 +157,20 @@ public final class Phrases {
   /** Those that say something, one after the other. */
   public static Text sentences(Text... parts) {
     return Text.join(" ", Stream.of(parts).filter(part -> !part.isEmpty()).toList());
+  }
+
+  /** Of the server errors of one workload, which have stopped. */
+  public static Text failed(List<FailingRequests> ended) {
+    return Text.of(
+        "diagnosis.harm-ended",
+        ended.getFirst().workload(),
+        FailingRequests.count(ended),
+        moment(
+            ended.stream()
+                .map(FailingRequests::since)
+                .min(Comparator.naturalOrder())
+                .orElseThrow()),
+        moment(ApiFields.latest(ended.stream().map(one -> one.event().at()))));
   }
 
   /** The most telling error of a call; empty if it has none. */

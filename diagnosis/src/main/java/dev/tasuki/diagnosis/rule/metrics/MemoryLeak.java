@@ -26,6 +26,9 @@ final class MemoryLeak {
   /** Beyond so many times what the release before it used, growth is no longer that of a start. */
   private static final double OF_EARLIER_RELEASE = 1.5;
 
+  /** The release before it may have crept at up to this share of the pace. */
+  private static final double OF_THE_PACE = 0.25;
+
   private MemoryLeak() {}
 
   static Optional<Suspect> check(SnapshotMetrics measured, Workload workload) {
@@ -111,7 +114,7 @@ final class MemoryLeak {
         .max(Comparator.naturalOrder());
   }
 
-  /** The release before it ran without growing, on much less. */
+  /** The release before it ran on much less, and grew far more slowly or not at all. */
   private static Optional<WorkloadRelease> releaseThatBeganIt(
       SnapshotMetrics measured, Workload workload, Trend trend) {
     Optional<WorkloadRelease> release =
@@ -120,7 +123,10 @@ final class MemoryLeak {
             trend.series().end(),
             measured.situation().cluster().snapshot().asked().recent());
     Optional<Series> earlier = release.flatMap(one -> trend.series().until(one.at()));
-    if (earlier.isEmpty() || growth(earlier.get(), release.get().at()).isPresent()) {
+    if (earlier.isEmpty()
+        || growth(earlier.get(), release.get().at())
+            .filter(then -> then.perSecond() > OF_THE_PACE * trend.perSecond())
+            .isPresent()) {
       return Optional.empty();
     }
     return trend.series().last() >= OF_EARLIER_RELEASE * Collections.max(earlier.get().values())

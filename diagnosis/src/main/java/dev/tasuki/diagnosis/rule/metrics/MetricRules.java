@@ -42,6 +42,16 @@ public final class MetricRules {
         NoisyNeighbour.check(measured, measured.slower().stream().filter(open).toList());
     neighbours.forEach(one -> one.workload().ifPresent(lacking::add));
     found.addAll(neighbours);
+    for (Workload workload : measured.workloads()) {
+      if (open.test(workload)) {
+        Overloaded.check(measured, workload, explained)
+            .ifPresent(
+                suspect -> {
+                  found.add(suspect);
+                  lacking.add(workload);
+                });
+      }
+    }
     boolean named = !found.isEmpty();
     for (Suspect suspect :
         new SlowSource(measured, measured.slower().stream().filter(open).toList()).find()) {

@@ -24,29 +24,52 @@ final class MoreTraffic {
   private MoreTraffic() {}
 
   static Optional<Suspect> check(SnapshotMetrics measured, Workload workload, Rise suffering) {
+    boolean mayWait =
+        suffering.series().signal() != Signal.THROTTLED && mayWait(measured, workload, suffering);
+    return before(measured, workload, Strain.of(suffering))
+        .map(more -> suspect(measured, workload, more, mayWait).because(suffering));
+  }
+
+  /** The rise of its requests that may have brought this strain. */
+  static Optional<Rise> before(SnapshotMetrics measured, Workload workload, Strain strain) {
     boolean counted = measured.of(workload, Signal.REQUESTS).isPresent();
-    Optional<Rise> more =
-        measured
-            .rise(workload, counted ? Signal.REQUESTS : Signal.RECEIVED)
-            .filter(rise -> rise.beganBy(suffering) && !wasServedWell(rise, suffering));
-    if (more.isEmpty()) {
-      return Optional.empty();
-    }
-    Suspect suspect =
-        new Suspect(
-                CauseKind.TRAFFIC,
-                workload.resource(),
-                Text.of("diagnosis.traffic", workload, workload.desired()))
-            .in(workload)
-            .because(more.get())
-            .because(suffering);
-    return Optional.of(suspect.fix(fix(measured, workload, more.get(), suffering)));
+    return measured
+        .rise(workload, counted ? Signal.REQUESTS : Signal.RECEIVED)
+        .filter(rise -> rise.beganBy(strain.since()))
+        .map(rise -> lastStep(rise, strain, measured.situation().now()))
+        .filter(rise -> !wasServedWell(rise, strain));
+  }
+
+  /** A surge may come on top of an earlier rise, which was served well. */
+  private static Rise lastStep(Rise rise, Strain strain, Instant now) {
+    return rise.series()
+        .since(rise.since())
+        .flatMap(later -> Rise.in(later, now))
+        .filter(next -> next.beganBy(strain.since()) && next.over() == rise.over())
+        .map(next -> lastStep(next, strain, now))
+        .orElse(rise);
+  }
+
+  static Suspect suspect(SnapshotMetrics measured, Workload workload, Rise more, boolean mayWait) {
+    return new Suspect(
+            CauseKind.TRAFFIC,
+            workload.resource(),
+            Text.of("diagnosis.traffic", workload, workload.desired()))
+        .in(workload)
+        .because(more)
+        .fix(fix(measured, workload, more, mayWait));
+  }
+
+  /** Something that it calls is not known to have been fast meanwhile. */
+  static boolean mayWait(SnapshotMetrics measured, Workload workload, Rise meanwhile) {
+    return measured.graph().callees(workload).stream()
+        .anyMatch(one -> !measured.isFast(one, meanwhile));
   }
 
   /**
    * It had served that much for minutes before it began to suffer, so something else has changed.
    */
-  private static boolean wasServedWell(Rise more, Rise suffering) {
+  private static boolean wasServedWell(Rise more, Strain suffering) {
     Instant before = suffering.since().minus(suffering.blur());
     Instant earlier = before.minus(Duration.ofMinutes(2));
     double then = more.series().median(earlier, before).orElse(0);
@@ -55,7 +78,7 @@ final class MoreTraffic {
   }
 
   private static ProposedFix fix(
-      SnapshotMetrics measured, Workload workload, Rise more, Rise suffering) {
+      SnapshotMetrics measured, Workload workload, Rise more, boolean mayWait) {
     Optional<ApiObject> scaler =
         measured
             .situation()
@@ -80,10 +103,7 @@ final class MoreTraffic {
     boolean holdsData =
         !workload.template().findValues("claimName").isEmpty()
             || !workload.resource().is("Deployment");
-    boolean mayWait =
-        suffering.series().signal() != Signal.THROTTLED
-            && measured.graph().callees(workload).stream()
-                .anyMatch(one -> !measured.isFast(one, suffering));
+
     if (holdsData || mayWait || workload.intends("pinned") || isADataStore(workload)) {
       return ProposedFix.manual(Text.of("diagnosis.traffic-advice"));
     }

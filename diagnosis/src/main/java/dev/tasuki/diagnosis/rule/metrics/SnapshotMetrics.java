@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** The series of a snapshot by workload and node, with their rises. */
 public final class SnapshotMetrics {
   /** For so long after its start a program may be slow and busy. */
-  private static final Duration WARM_UP = Duration.ofMinutes(2);
+  static final Duration WARM_UP = Duration.ofMinutes(2);
 
   private static final int FEWEST_REQUESTS = 20;
 
