@@ -65,7 +65,7 @@ preflight:
   - id: fitting
     title: Which runbooks match?
     action: runbook.match
-    with: { alerts: "${steps.around.alerts}", text: "${params.summary}", most: 3 }
+    with: { alerts: "${steps.around.alerts}", text: "${params.summary}", most: 3, strict: true }
     evidence: The runbooks that matched at the first triage
     timeout: 1m
     on-failure: continue                  # an installation may have no store for evidence

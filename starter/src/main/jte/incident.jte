@@ -1,6 +1,5 @@
-@import dev.tasuki.incidents.model.IncidentWords
 @import dev.tasuki.incidents.report.ResponseTimes
-@import dev.tasuki.runs.view.LocalTimes
+@import dev.tasuki.incidents.text.IncidentTimeline
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.incident.IncidentScreen
@@ -51,10 +50,11 @@
     <section class="card" id="timeline" data-live>
       <h2>${words.text("incident.timeline")}</h2>
       <ol class="timeline">
-        @for(var entry : incident.log().reversed())
+        @for(var line : IncidentTimeline.of(incident, words.language()).reversed())
+          !{var entry = line.entry();}
           <li class="${IncidentScreen.leads(entry) ? "leads" : null}">
             @template.parts.time(words = words, at = entry.at())
-            <p class="written">${LocalTimes.in(IncidentWords.entry(entry, incident.runs(), words.language()), words.zone())}</p>
+            @template.incident.linked(words = words, text = line.text(), by = entry.by())
           </li>
         @endfor
       </ol>

@@ -18,6 +18,12 @@
               <tr><th scope="row">${row.heading()}</th><td>@for(String line : row.lines())<p>${line}</p>@endfor</td></tr>
             @endfor
           </table>
+          @if(page.chart().isPresent())
+            <div class="stack" id="chart">
+              @template.parts.series(words = page.words(), chart = page.chart().get().series())
+              <p class="muted">${page.chart().get().period()} ${page.chart().get().recovery()}</p>
+            </div>
+          @endif
         @else
           @if(block.getFirst().layout() == IncidentText.Layout.NEW_PAGE)<hr>@endif
           <h3>${block.getFirst().heading()}</h3>

@@ -18,9 +18,9 @@
 @endif
 <div class="summary">
   <h2>${words.text("incident.latest")}</h2>
-  <p class="written">${incident.news().map(it -> it.text()).orElse(words.text("incident.no-news"))}</p>
+  @template.incident.linked(words = words, text = incident.news().map(it -> it.text()).orElse(words.text("incident.no-news")), by = incident.news().map(it -> it.by()).orElse(""))
   <p class="muted facts">
-    @if(incident.news().isPresent())<span>${incident.news().get().by()}, @template.parts.time(words = words, at = incident.news().get().at(), ago = true)</span>@endif
+    @if(incident.news().isPresent())<span>${IncidentWords.name(incident.news().get().by(), incident.runs(), words.language())}, @template.parts.time(words = words, at = incident.news().get().at(), ago = true)</span>@endif
     @if(incident.newsDue().isPresent())
       !{var late = incident.newsDue().get().isBefore(words.now());}
       <span class="${late ? "late" : null}">${words.text(late ? "incident.overdue" : "incident.due", words.time(incident.newsDue().get()))}</span>

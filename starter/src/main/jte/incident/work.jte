@@ -6,10 +6,11 @@
 @param Visit visit
 @param IncidentScreen page
 !{var words = visit.words(); var incident = page.incident();}
+@template.incident.cause(words = words, incident = incident)
 <section class="card">
   <h2>${words.text("runs")} <span class="count">${incident.runs().size()}</span></h2>
   @for(var run : incident.runs().reversed())
-    !{var tone = Tone.ofRun(run.shownState());}
+    !{var tone = Tone.ofRun(run.shownState(), run.mode());}
     <a class="row" href="${PagePaths.run(run.id())}">
       @template.parts.icon(name = tone.icon(), tone = tone.style())
       <div class="grow">
@@ -19,7 +20,7 @@
         @endfor
         <p class="muted facts"><span>${run.target()}</span><span>${words.mode(run.mode())}</span><span>@template.parts.time(words = words, at = run.started())</span></p>
       </div>
-      <div class="end">@template.parts.badge(tone = tone, label = words.state(run.shownState()))</div>
+      <div class="end">@template.parts.badge(tone = tone, label = words.state(run.shownState(), run.mode()))</div>
     </a>
   @else
     <p class="row muted">${words.text("incident.no-runs")}</p>

@@ -2,8 +2,6 @@ package dev.tasuki.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
-import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentCommandNames;
 import dev.tasuki.incidents.model.IncidentEntry;
 import dev.tasuki.incidents.model.IncidentOpening;
@@ -130,10 +128,9 @@ class IncidentCommandsTest {
   void everyCommandThatPeopleMayGiveHasAWord() {
     List<String> words =
         run("--help").out.lines().map(line -> line.strip().split(" ", -1)[0]).toList();
-    assertThat(IncidentCommand.class.getAnnotation(JsonSubTypes.class).value())
-        .extracting(JsonSubTypes.Type::name)
-        .filteredOn(name -> !words.contains(IncidentCommandNames.current(name)))
-        .containsExactly("found");
+    assertThat(words)
+        .containsAll(
+            IncidentCommandNames.ofUsers().stream().map(IncidentCommandNames::current).toList());
   }
 
   @Test

@@ -13,6 +13,7 @@ import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.search.RunbookSearch;
+import dev.tasuki.runbook.search.StatedSymptoms;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
@@ -58,11 +59,16 @@ public final class MatchRunbooksHandler implements ReadingHandler<Input, Output>
     List<Candidate> candidates =
         search.get().rank(input.alerts(), input.category(), input.text()).stream()
             .filter(ranked -> !closesIncidents(ranked.runbook()))
+            .filter(ranked -> !input.strict() || isPointedTo(ranked, input.text()))
             .map(this::candidate)
             .filter(candidate -> !candidate.id().equals(attempt.call().run().runbook()))
             .limit(input.most())
             .toList();
     return new Output(candidates, candidates.stream().map(Candidate::id).toList());
+  }
+
+  private static boolean isPointedTo(RunbookSearch.Ranked ranked, String text) {
+    return ranked.alerts() > 0 || StatedSymptoms.areIn(text, ranked.runbook());
   }
 
   /** Its words fit any incident, and it fixes none. It is known by its search for cleanup items. */

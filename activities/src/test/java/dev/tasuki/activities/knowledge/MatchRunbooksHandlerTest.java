@@ -112,4 +112,64 @@ class MatchRunbooksHandlerTest {
     HandlersOfYaml.of("runbooks: ['%s/none']".formatted(empty))
         .fails(RunbookError.TARGET_UNCONFIGURED, MatchRunbooks.CONTRACT, Map.of());
   }
+
+  @Test
+  void aStrictMatchNeedsAnAlertOrAWholeSymptom() {
+    HandlersOfYaml handlers =
+        HandlersOfYaml.of(
+            yaml.replace("shipped: [node-replace]", "").replaceFirst("runbooks: .*", ""));
+    List<String> vague =
+        List.of(
+            "35% of checkouts fail",
+            "Checkout is failing for most customers",
+            "Customers cannot pay; it costs us 2,000 USD an hour",
+            "The premium plan cannot be bought",
+            "Reservations fail since 09:00",
+            "Login is slow",
+            "Customers lose their connection",
+            "The search function is broken",
+            "The site is down",
+            "Orders are lost",
+            "Users get errors on the account page",
+            "Search returns old results",
+            "The savings page is empty",
+            "HighErrorRatio",
+            "決済の 35% が失敗している",
+            "予約ができない",
+            "料金プランの画面が開かない",
+            "サイトが遅い");
+    for (String text : vague) {
+      assertThat(handlers.act(MatchRunbooks.CONTRACT, Map.of("text", text, "strict", true)).ids())
+          .as(text)
+          .isEmpty();
+    }
+    Map<String, String> stated =
+        Map.of(
+            "CoreDNS is down and DNS lookups time out",
+            "cluster-dns-recover",
+            "Checkout fails: database connections are timing out",
+            "db-failover",
+            "FATAL: too many connections",
+            "db-pressure-relieve",
+            "Our Savings Plan expired",
+            "cost-commitment-review",
+            "Pod 内で名前解決できない",
+            "cluster-dns-recover");
+    stated.forEach(
+        (text, runbook) ->
+            assertThat(
+                    handlers
+                        .act(MatchRunbooks.CONTRACT, Map.of("text", text, "strict", true))
+                        .ids())
+                .as(text)
+                .containsExactly(runbook));
+    assertThat(
+            handlers
+                .act(
+                    MatchRunbooks.CONTRACT,
+                    Map.of(
+                        "text", vague.getFirst(), "alerts", List.of("CoreDNSDown"), "strict", true))
+                .ids())
+        .containsExactly("cluster-dns-recover");
+  }
 }

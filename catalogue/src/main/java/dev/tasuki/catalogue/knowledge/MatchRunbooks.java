@@ -37,7 +37,13 @@ public final class MatchRunbooks {
       @Describe(value = "At most so many.", example = "5")
           @Preset("5")
           @Bounds(min = "1", max = "20")
-          long most) {
+          long most,
+      @Describe(
+              value =
+                  "Only runbooks whose trigger names one of the alerts, or of which the text states a whole symptom.",
+              example = "true")
+          @Preset("false")
+          boolean strict) {
     public Input {
       alerts = List.copyOf(alerts);
     }

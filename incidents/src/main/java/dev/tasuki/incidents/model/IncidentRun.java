@@ -1,5 +1,6 @@
 package dev.tasuki.incidents.model;
 
+import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.CleanUp;
 import dev.tasuki.runs.view.EarlierViews;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  * @param unattended true for an automatic diagnosis; otherwise absent, so that signed reports keep
  *     their digest
  * @param verified as in {@link RunView}
+ * @param finding absent too where an earlier release has told of the run
  */
 public record IncidentRun(
     String id,
@@ -45,7 +47,8 @@ public record IncidentRun(
     List<RunView.Evidence> evidence,
     Optional<Boolean> unattended,
     Optional<Boolean> verified,
-    @Beside Text nowText) {
+    @Beside Text nowText,
+    Optional<IncidentFinding> finding) {
   public static final String STARTING = "starting";
   public static final String GONE = "gone";
 
@@ -60,7 +63,7 @@ public record IncidentRun(
     nowText = Text.beside(now, nowText);
   }
 
-  /** A run that says nothing about verification. */
+  /** A run that says nothing about verification, and has no finding. */
   public IncidentRun(
       String id,
       String runbook,
@@ -95,7 +98,8 @@ public record IncidentRun(
         evidence,
         unattended,
         Optional.empty(),
-        nowText);
+        nowText,
+        Optional.empty());
   }
 
   /** As {@link RunState#shown}. */
@@ -132,6 +136,15 @@ public record IncidentRun(
   /** How it ended, without its state in front. */
   public Text result() {
     return EarlierViews.result(state, nowText);
+  }
+
+  /** Whether it is a diagnosis or a dry run that came to its end, which has fixed nothing. */
+  public boolean onlyLooked() {
+    return state.equals(RunState.DONE.word()) && !mode.equals(Mode.EXECUTE.word());
+  }
+
+  public boolean handedOver() {
+    return state.equals(RunState.HANDED_OVER.word());
   }
 
   public boolean open() {
@@ -189,10 +202,12 @@ public record IncidentRun(
         answers,
         evidence,
         unattended,
-        Text.EMPTY);
+        Optional.empty(),
+        Text.EMPTY,
+        finding);
   }
 
-  /** Without its changes, answers and evidence. */
+  /** Without its changes, answers, evidence and series. */
   public IncidentRun brief() {
     return new IncidentRun(
         id,
@@ -211,7 +226,8 @@ public record IncidentRun(
         List.of(),
         unattended,
         verified,
-        nowText);
+        nowText,
+        finding.map(IncidentFinding::withoutSeries));
   }
 
   /** It stays the same while a run only works on, so that it is told seldom. */
@@ -236,7 +252,8 @@ public record IncidentRun(
             .filter(
                 _ -> StartRecord.diagnosesUnattended(run.mode(), run.requester(), run.triage())),
         run.verified(),
-        now);
+        now,
+        IncidentFinding.of(run));
   }
 
   private static Text ending(RunView run) {

@@ -177,8 +177,20 @@ public record IncidentView(
    *
    * @param revision the last entry that the person saw
    * @param digest of {@link #asSigned} without its signature, at that time
+   * @param layout in which the person read the report, and which it keeps
    */
-  public record Signature(String by, Instant at, int revision, String digest) {}
+  public record Signature(
+      String by,
+      Instant at,
+      int revision,
+      String digest,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int layout) {
+    /**
+     * The first page has notes, and a run that has fixed nothing says so. Before it, the layout is
+     * 0.
+     */
+    public static final int LAYOUT = 1;
+  }
 
   public List<String> missingFields() {
     return NEEDED_FIELDS.stream().filter(name -> !fields.containsKey(name)).toList();

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +58,7 @@ public record IncidentMetrics(
    * The runs of one runbook that belonged to these incidents.
    *
    * @param executions those that could change something and have ended
-   * @param succeeded executions that nobody had to look at afterwards
+   * @param succeeded executions that left nothing to do; one that was handed over has
    * @param undone executions that took a change back, or failed to
    */
   public record OfRunbook(String runbook, int runs, int executions, int succeeded, int undone) {}
@@ -164,8 +163,8 @@ public record IncidentMetrics(
         count(
             executions,
             run ->
-                Arrays.stream(RunState.values())
-                    .anyMatch(state -> state.good() && state.word().equals(run.shownState()))),
+                List.of(RunState.DONE.word(), RunState.NO_ACTION.word())
+                    .contains(run.shownState())),
         count(
             executions,
             run ->

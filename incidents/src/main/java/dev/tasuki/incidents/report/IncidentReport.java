@@ -130,6 +130,11 @@ public record IncidentReport(
         + prevention.stream().filter(it -> it.done().isEmpty()).count();
   }
 
+  /** Whether it was signed before reports had notes on their first page. */
+  boolean hasFirstLayout() {
+    return signature.filter(it -> it.layout() == 0).isPresent();
+  }
+
   IncidentReport with(List<String> lines) {
     return new IncidentReport(
         id,

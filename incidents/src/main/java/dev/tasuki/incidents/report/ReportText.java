@@ -39,7 +39,8 @@ public final class ReportText {
   }
 
   public static IncidentText of(IncidentReport report, Locale language, ZoneId zone) {
-    return new ReportText(report, new Wording(language, zone)).text();
+    Wording words = new Wording(language, zone);
+    return new ReportText(report, report.hasFirstLayout() ? words.withPlainStates() : words).text();
   }
 
   /** The report as data, with its three lines in words. */

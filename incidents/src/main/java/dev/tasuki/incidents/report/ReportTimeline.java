@@ -5,6 +5,7 @@ import dev.tasuki.incidents.model.IncidentPhase;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.incidents.text.Wording;
+import dev.tasuki.values.message.ShortText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,11 +14,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The course of an incident in a few lines. It quotes no text of the log, so that it is in one
- * language; only the titles of runbooks are as they were run.
+ * The course of an incident in a few lines. Of the texts of the log it quotes only the notes of
+ * responders; these and the titles of runbooks are in the language in which they were written.
  */
 record ReportTimeline(IncidentReport report, Wording words) {
   private static final int MOST = 11;
+  private static final int LONGEST_NOTE = 120;
 
   /** Of too many lines, those of the highest rank are left out first. */
   private record Line(Instant at, int rank, String text) {}
@@ -61,8 +63,19 @@ record ReportTimeline(IncidentReport report, Wording words) {
               entry.subject().equals(IncidentPhase.RESOLVED.word()) ? 1 : 3,
               words.text("timeline.phase." + entry.subject()));
       case OUTSIDE_NEWS -> line(entry, 5, words.text("timeline.customers"));
+      case FACT -> note(entry);
       default -> Optional.empty();
     };
+  }
+
+  /** A note stands at the time that it speaks of, and never displaces a milestone. */
+  private Optional<Line> note(IncidentEntry entry) {
+    if (report.hasFirstLayout() || entry.by().isEmpty() || entry.by().contains(":")) {
+      return Optional.empty();
+    }
+    Instant at = entry.subject().isEmpty() ? entry.at() : Instant.parse(entry.subject());
+    String text = ShortText.of(String.join(" ", entry.text().lines().toList()), LONGEST_NOTE);
+    return Optional.of(new Line(at, 6, words.text("timeline.note", entry.by(), text)));
   }
 
   private static Optional<Line> line(IncidentEntry entry, int rank, String text) {

@@ -5,7 +5,9 @@ import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.model.IncidentView.Offer;
 import dev.tasuki.incidents.model.IncidentWords;
+import dev.tasuki.incidents.model.SuspectedCause;
 import dev.tasuki.incidents.text.IncidentText.Section;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,8 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
         headline(),
         List.of(
             state(),
+            words.section("cause", words.ifAny("plain", view.fields().getOrDefault("cause", ""))),
+            suspected(),
             handOver(),
             news(),
             waiting(),
@@ -76,6 +80,19 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
                 .map(it -> Wording.with(words.text("closed", it.by(), it.at()), it.text()))));
   }
 
+  Section suspected() {
+    return words.section(
+        "suspected",
+        SuspectedCause.of(view, words.language()).stream()
+            .map(
+                it ->
+                    words.text(
+                        "suspected.line",
+                        Text.literal(it.text()),
+                        words.title(it.run()),
+                        it.run().id())));
+  }
+
   Section handOver() {
     return words.section("hand-over", view.handOver().stream().flatMap(this::offer));
   }
@@ -125,12 +142,19 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
   private Section runs() {
     List<IncidentRun> ended = view.runs().stream().filter(run -> !run.open()).toList();
     int earlier = Math.max(0, ended.size() - ENDED_RUNS);
+    RepeatedSentences sentences = new RepeatedSentences();
+    SuspectedCause.of(view, words.language()).forEach(it -> sentences.without(it.text()));
     return words.section(
         "runs",
         Wording.all(
             view.runs().stream().filter(IncidentRun::open).map(words::run),
-            ended.stream().skip(earlier).map(words::run),
+            ended.stream().skip(earlier).map(run -> line(run, sentences)),
             earlier > 0 ? Stream.of(words.text("runs.earlier", earlier)) : Stream.empty()));
+  }
+
+  private String line(IncidentRun run, RepeatedSentences sentences) {
+    boolean finds = run.onlyLooked() || run.handedOver() || Bookkeeping.is(run);
+    return finds ? words.run(run, result -> sentences.shortened(result, words)) : words.run(run);
   }
 
   /** Open runs and regulatory notifications have sections of their own. */

@@ -46,6 +46,7 @@ public final class IncidentSummary {
         List.of(
             status.state(),
             status.news(),
+            status.suspected(),
             words.section(
                 "summary.cause",
                 Stream.of("cause", "scope")

@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,11 +38,12 @@ public final class Wording {
   private final Locale language;
   private final ZoneId zone;
   private final boolean localTimes;
+  private final boolean plainStates;
   private final Messages texts;
   private final Messages ofRuns;
 
   public Wording(Locale language, ZoneId zone) {
-    this(language, zone, true);
+    this(language, zone, true, false);
   }
 
   /**
@@ -49,11 +52,19 @@ public final class Wording {
    * @param zone of days, such as the one on which an action item is due
    */
   public static Wording withInstants(Locale language, ZoneId zone) {
-    return new Wording(language, zone, false);
+    return new Wording(language, zone, false, false);
   }
 
-  private Wording(Locale language, ZoneId zone, boolean localTimes) {
+  /**
+   * Calls every run that came to its end done, as the reports do that were signed in those words.
+   */
+  public Wording withPlainStates() {
+    return new Wording(language, zone, localTimes, true);
+  }
+
+  private Wording(Locale language, ZoneId zone, boolean localTimes, boolean plainStates) {
     this.localTimes = localTimes;
+    this.plainStates = plainStates;
     this.language = language;
     this.zone = zone;
     this.texts = Messages.of(Wording.class, language);
@@ -136,8 +147,33 @@ public final class Wording {
 
   /** With its time before it, and its number behind it. */
   public String entry(IncidentEntry entry, List<IncidentRun> runs) {
-    String what = IncidentWords.entry(entry, runs, language);
+    String what =
+        endedBy(entry, runs)
+            .filter(this::fixedNothing)
+            .map(run -> ended(run, run.result().in(language)))
+            .orElseGet(() -> IncidentWords.entry(entry, runs, language));
     return text("entry", time(entry.at(), IN_LOG), local(what), entry.number());
+  }
+
+  /**
+   * The run whose end this entry records. An id can have run twice, and the incident has the last.
+   */
+  static Optional<IncidentRun> endedBy(IncidentEntry entry, List<IncidentRun> runs) {
+    return runs.stream()
+        .filter(
+            run ->
+                entry.kind() == IncidentEntry.Kind.RUN_ENDED
+                    && run.id().equals(entry.subject())
+                    && run.nowText().english().equals(entry.detail().english()))
+        .findFirst();
+  }
+
+  String ended(IncidentRun run, String result) {
+    return with(text("run", title(run), "", state(run)), result);
+  }
+
+  private boolean fixedNothing(IncidentRun run) {
+    return !plainStates && (run.onlyLooked() || run.handedOver());
   }
 
   /** A runbook's own message may quote times too. */
@@ -151,17 +187,26 @@ public final class Wording {
   }
 
   public String state(IncidentRun run) {
+    if (fixedNothing(run)) {
+      return text(run.handedOver() ? "run.handed-over" : "run.only-looked");
+    }
     boolean own = run.state().equals(IncidentRun.STARTING) || run.state().equals(IncidentRun.GONE);
     return own ? text("run." + run.state()) : ofRuns.text("run." + run.shownState());
   }
 
   /** With its id last, which commands take. */
   public String run(IncidentRun run) {
+    return run(run, UnaryOperator.identity());
+  }
+
+  String run(IncidentRun run, UnaryOperator<String> shorten) {
     boolean reads = run.mode().equals("diagnose") || run.mode().equals("dry-run");
     String mode = reads ? text("run.mode." + run.mode()) : "";
     return text(
         "with-id",
-        with(text("run", title(run), mode, state(run)), local(inWords(run.result()))),
+        with(
+            text("run", title(run), mode, state(run)),
+            local(inWords(Text.literal(shorten.apply(run.result().in(language)))))),
         run.id());
   }
 

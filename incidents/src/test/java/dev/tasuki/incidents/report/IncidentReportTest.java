@@ -122,7 +122,8 @@ class IncidentReportTest {
     night.fields.put("scope", "a | b <br>");
     night.signature =
         Optional.of(
-            new IncidentView.Signature("aiko", minute(700), night.view().revision(), "sha256:1"));
+            new IncidentView.Signature(
+                "aiko", minute(700), night.view().revision(), "sha256:1", 1));
 
     String first = text(night, Locale.ENGLISH).markdown().split("\n## ", -1)[0];
 
@@ -179,7 +180,8 @@ class IncidentReportTest {
     SimulatedNight night = SimulatedNight.whole();
     night.signature =
         Optional.of(
-            new IncidentView.Signature("aiko", minute(700), night.view().revision(), "sha256:1"));
+            new IncidentView.Signature(
+                "aiko", minute(700), night.view().revision(), "sha256:1", 1));
     IncidentReport signed = IncidentReport.of(night.view());
     night.at(700, Kind.SIGNED, "aiko", "18", "").at(900, Kind.TODO_DONE, "ben", "1", "");
     IncidentView.Prevention todo = night.prevention.removeFirst();

@@ -54,10 +54,7 @@ public record FindingCard(
   public static Optional<FindingCard> of(RunView run, Locale language) {
     Optional<RunFinding.FoundFault> first =
         run.finding().flatMap(it -> it.causes().stream().findFirst());
-    String result =
-        run.state().ended() && run.changes().isEmpty() && concludes(run)
-            ? run.result().in(language)
-            : "";
+    String result = tellsResult(run) ? run.result().in(language) : "";
     String cause =
         first
             .map(it -> it.summary().in(language))
@@ -110,10 +107,11 @@ public record FindingCard(
     return ShortText.of(named && end.find() ? cause.substring(0, end.end()) : cause, 300);
   }
 
-  /** Whether its last message tells what it has found, and not what became of a change. */
-  private static boolean concludes(RunView run) {
-    return run.state() == RunState.HANDED_OVER
-        || (run.mode() == Mode.DIAGNOSE && run.state() == RunState.DONE);
+  /** Whether the card of a run has all that its last message says, so that nobody shows both. */
+  public static boolean tellsResult(RunView run) {
+    return run.changes().isEmpty()
+        && (run.state() == RunState.HANDED_OVER
+            || (run.mode() == Mode.DIAGNOSE && run.state() == RunState.DONE));
   }
 
   private static <T> Stream<T> all(RunView run, Function<RunFinding, List<T>> part) {
@@ -136,7 +134,8 @@ public record FindingCard(
     return rest;
   }
 
-  private static String place(RunFinding.FoundFault cause) {
+  /** The object at fault, with its namespace. */
+  public static String place(RunFinding.FoundFault cause) {
     return cause.namespace().isEmpty() ? cause.object() : cause.namespace() + "/" + cause.object();
   }
 

@@ -67,7 +67,8 @@ public record SeriesChart(
         .orElse(List.of());
   }
 
-  private static Optional<SeriesChart> of(
+  /** Absent for a series of fewer than two values. */
+  public static Optional<SeriesChart> of(
       RunFinding.Measured series, List<Instant> changes, Locale language) {
     List<RunFinding.Sample> points =
         series.points().stream().filter(point -> Double.isFinite(point.value())).toList();

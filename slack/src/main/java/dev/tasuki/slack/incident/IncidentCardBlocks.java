@@ -1,9 +1,11 @@
 package dev.tasuki.slack.incident;
 
+import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.model.IncidentWords;
+import dev.tasuki.incidents.model.SuspectedCause;
 import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.Lines;
@@ -24,10 +26,10 @@ import java.util.stream.Stream;
  * What the card says above its buttons. It fits a phone's screen, so it has only how the incident
  * stands and what needs somebody; the summary has the rest.
  *
- * @param page of the incident in the console
+ * @param console has the pages of the incident and its runs
  */
 record IncidentCardBlocks(
-    IncidentView view, Instant now, Messages texts, Wording words, Optional<String> page) {
+    IncidentView view, Instant now, Messages texts, Wording words, ConsoleLinks console) {
   private static final int MOST_WAITS = 3;
   private static final int MOST_NEEDS = 4;
   private static final int MOST_LINKS = 3;
@@ -43,7 +45,7 @@ record IncidentCardBlocks(
             words.headline(
                 view.opening().drill(), ShortText.of(view.opening().title(), LONGEST_TITLE))));
     blocks.add(Block.Section.of(state() + "\n" + commander()));
-    blocks.addAll(Lines.sections(updates()));
+    blocks.addAll(Lines.sections(Stream.concat(cause().stream(), updates().stream()).toList()));
     List<String> needs = Lines.first(needs(), MOST_NEEDS, texts);
     List<Block> waits = waits(MOST_WAITS);
     if (!needs.isEmpty() || !waits.isEmpty()) {
@@ -82,6 +84,28 @@ record IncidentCardBlocks(
                     view.unconfirmed() ? "card.commander.unconfirmed" : "card.commander",
                     line(it.by())))
         .orElse(texts.text("card.commander.none"));
+  }
+
+  /** What responders have stated, or else the first cause that a run has found. */
+  private Optional<String> cause() {
+    String stated = view.fields().getOrDefault("cause", "");
+    if (!stated.isEmpty()) {
+      return Optional.of(texts.text("card.cause", line(stated)));
+    }
+    return SuspectedCause.of(view, texts.language()).stream()
+        .findFirst()
+        .map(
+            it ->
+                texts.text(
+                    "card.suspected", SlackText.said(it.text(), LONGEST_UPDATE), finder(it.run())));
+  }
+
+  private String finder(IncidentRun run) {
+    String title = SlackText.line(run.title(), LONGEST_TITLE);
+    return console
+        .run(run.id())
+        .map(address -> SlackText.link(address, SlackText.shown(title)))
+        .orElse(title);
   }
 
   private List<String> updates() {
@@ -176,7 +200,11 @@ record IncidentCardBlocks(
 
   private List<String> smallPrint() {
     List<String> parts = new ArrayList<>();
-    parts.add(page.map(address -> SlackText.link(address, view.id())).orElse(view.id()));
+    parts.add(
+        console
+            .incident(view.id())
+            .map(address -> SlackText.link(address, view.id()))
+            .orElse(view.id()));
     parts.add(texts.text("card.detected", SlackText.date(view.detected())));
     view.newsDue()
         .filter(due -> !overdue(due))

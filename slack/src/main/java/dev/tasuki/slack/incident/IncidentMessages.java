@@ -59,7 +59,7 @@ public final class IncidentMessages {
   }
 
   private IncidentCardBlocks cardBlocks(IncidentView view, Instant now) {
-    return new IncidentCardBlocks(view, now, texts, words, console.incident(view.id()));
+    return new IncidentCardBlocks(view, now, texts, words, console);
   }
 
   private Block buttons(IncidentView view) {

@@ -7,6 +7,7 @@ import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.report.IncidentMetrics;
 import dev.tasuki.incidents.report.IncidentReport;
 import dev.tasuki.incidents.report.MetricsText;
+import dev.tasuki.incidents.report.ReportChart;
 import dev.tasuki.incidents.report.ReportText;
 import dev.tasuki.incidents.text.IncidentSummary;
 import dev.tasuki.incidents.text.IncidentText;
@@ -70,6 +71,7 @@ final class IncidentReportRoutes {
         request,
         ReportText.withOverview(report, language(request), zone(request)),
         ReportText.of(report, language(request), zone(request)),
+        ReportChart.of(report, language(request), zone(request)),
         report.id());
   }
 
@@ -83,7 +85,7 @@ final class IncidentReportRoutes {
       boolean restricted = !view.opening().restrictedTo().isEmpty();
       summary = wording.worded(summary, restricted, new Wording(language(request), zone(request)));
     }
-    return answer(request, summary, summary, view.id());
+    return answer(request, summary, summary, Optional.empty(), view.id());
   }
 
   /** Of this quarter, unless the period is given. */
@@ -109,7 +111,11 @@ final class IncidentReportRoutes {
             clock.instant(),
             zone);
     return answer(
-        request, figures, MetricsText.of(figures, language(request), zone), from + "/" + until);
+        request,
+        figures,
+        MetricsText.of(figures, language(request), zone),
+        Optional.empty(),
+        from + "/" + until);
   }
 
   /** With a year of four digits. */
@@ -122,13 +128,17 @@ final class IncidentReportRoutes {
   }
 
   private HttpResponse<byte[]> answer(
-      HttpRequest<?> request, Record data, IncidentText text, String name) {
+      HttpRequest<?> request,
+      Record data,
+      IncidentText text,
+      Optional<ReportChart> chart,
+      String name) {
     return switch (word(request, "format", JSON, MARKDOWN, PDF).orElse(JSON)) {
       case MARKDOWN ->
           HttpResponse.ok(text.markdown().getBytes(StandardCharsets.UTF_8))
               .contentType("text/markdown; charset=utf-8");
       case PDF ->
-          HttpResponse.ok(ReportPdf.of(text, name, language(request)))
+          HttpResponse.ok(ReportPdf.of(text, chart, name, language(request)))
               .contentType(MediaType.APPLICATION_PDF);
       default ->
           HttpResponse.ok(Json.write(data).getBytes(StandardCharsets.UTF_8))

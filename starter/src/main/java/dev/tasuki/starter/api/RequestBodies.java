@@ -1,8 +1,8 @@
 package dev.tasuki.starter.api;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.incidents.model.IncidentCommand;
+import dev.tasuki.incidents.model.IncidentCommandNames;
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.CloseRequest;
@@ -23,19 +23,13 @@ import dev.tasuki.values.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /** Reads the body of each request into its record, and names the fields that it requires. */
 final class RequestBodies {
   private static final String TYPE = "type";
-  private static final SortedMap<String, Class<? extends Record>> COMMANDS = new TreeMap<>();
-
-  static {
-    for (JsonSubTypes.Type type : IncidentCommand.class.getAnnotation(JsonSubTypes.class).value()) {
-      COMMANDS.put(type.name(), type.value().asSubclass(Record.class));
-    }
-  }
+  private static final SortedMap<String, Class<? extends Record>> COMMANDS =
+      IncidentCommandNames.declared();
 
   private RequestBodies() {}
 

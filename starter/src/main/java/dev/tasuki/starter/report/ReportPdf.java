@@ -1,6 +1,8 @@
 package dev.tasuki.starter.report;
 
+import dev.tasuki.incidents.report.ReportChart;
 import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.runs.view.TerminalText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.apache.fontbox.ttf.CmapLookup;
 import org.apache.fontbox.ttf.TTFParser;
@@ -44,6 +47,7 @@ public final class ReportPdf {
   private static final float LEADING = 1.55f;
   private static final float LABELS = 132;
   private static final float PADDING = 5;
+  private static final int CAPTION = 1_000;
 
   /** The first of these with which a table ends on its page, or else the last. */
   private static final List<Float> TABLE_SIZES = List.of(BODY, 8.25f, 7.5f, 6.75f, 6f);
@@ -64,6 +68,9 @@ public final class ReportPdf {
 
   /** The two cells of a row of a table. */
   private record Cells(float top, float height) implements Shape {}
+
+  /** A chart without its words. */
+  private record Plotted(ChartDrawing drawing) implements Shape {}
 
   /** A line in a cell. One that continues another is indented. */
   private record Line(String text, float indent) {}
@@ -89,12 +96,18 @@ public final class ReportPdf {
    * @param foot stands on every page, beside its number
    */
   public static byte[] of(IncidentText text, String foot, Locale language) {
+    return of(text, Optional.empty(), foot, language);
+  }
+
+  /** The same with a chart below its table. */
+  public static byte[] of(
+      IncidentText text, Optional<ReportChart> chart, String foot, Locale language) {
     try (InputStream file =
             Objects.requireNonNull(ReportPdf.class.getResourceAsStream(FONT), FONT);
         TrueTypeFont face = new TTFParser().parse(new RandomAccessReadBuffer(file));
         PDDocument document = new PDDocument()) {
       ReportPdf pdf = new ReportPdf(document, face);
-      pdf.layOut(text);
+      pdf.layOut(text, chart);
       pdf.draw(foot);
       document.getDocumentInformation().setTitle(text.headline());
       document.getDocumentCatalog().setLanguage(language.getLanguage());
@@ -107,16 +120,23 @@ public final class ReportPdf {
     }
   }
 
-  private void layOut(IncidentText text) throws IOException {
+  private void layOut(IncidentText text, Optional<ReportChart> chart) throws IOException {
     for (String line : wrapped(text.headline(), HEADLINE, RIGHT - MARGIN)) {
       place(line, HEADLINE, MARGIN, false);
     }
     table(text.sections().stream().filter(it -> it.layout() == IncidentText.Layout.ROW).toList());
+    int tablePages = pages.size();
+    if (chart.isPresent()) {
+      chart(chart.get());
+    }
+    // A chart that has begun a page shares it with the appendix.
+    boolean pageIsNew = pages.size() > tablePages;
     for (IncidentText.Section section : text.sections()) {
       if (section.layout() == IncidentText.Layout.ROW) {
         continue;
       }
-      height = section.layout() == IncidentText.Layout.NEW_PAGE ? 0 : height - HEADING;
+      height =
+          section.layout() == IncidentText.Layout.NEW_PAGE && !pageIsNew ? 0 : height - HEADING;
       makeRoom((HEADING + 3 * BODY) * LEADING);
       place(shown(section.heading()), HEADING, MARGIN, true);
       height -= BODY / 2;
@@ -127,6 +147,34 @@ public final class ReportPdf {
           place(line, BODY, MARGIN + INDENT, false);
         }
       }
+    }
+  }
+
+  private void chart(ReportChart chart) throws IOException {
+    List<String> title = wrapped(TerminalText.line(chart.series().title()), BODY, RIGHT - MARGIN);
+    List<String> caption =
+        wrapped(
+            TerminalText.line(
+                chart.period() + " " + chart.legend() + " " + chart.recovery(), CAPTION),
+            FOOT,
+            RIGHT - MARGIN);
+    height -= PADDING;
+    makeRoom(
+        (title.size() * BODY + caption.size() * FOOT) * LEADING
+            + ChartDrawing.HEIGHT
+            + 2 * PADDING);
+    for (String line : title) {
+      place(line, BODY, MARGIN, false);
+    }
+    height -= PADDING;
+    String highest = shown(chart.series().highest());
+    float left = MARGIN + width(highest, FOOT) + PADDING;
+    pages.getLast().add(new Placed(highest, FOOT, MARGIN, height - FOOT, false));
+    height -= ChartDrawing.HEIGHT;
+    pages.getLast().add(new Placed("0", FOOT, left - PADDING - width("0", FOOT), height, false));
+    pages.getLast().add(new Plotted(new ChartDrawing(chart.series(), left, height, RIGHT - left)));
+    for (String line : caption) {
+      place(line, FOOT, MARGIN, false);
     }
   }
 
@@ -256,6 +304,7 @@ public final class ReportPdf {
           switch (shape) {
             case Placed placed -> draw(placed, out);
             case Cells cells -> draw(cells, out);
+            case Plotted plotted -> plotted.drawing().draw(out);
           }
         }
         draw(new Placed(shown(foot), FOOT, MARGIN, MARGIN / 2, false), out);

@@ -1,13 +1,20 @@
 package dev.tasuki.starter.report;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.incidents.report.ReportChart;
 import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.runs.finding.SeriesChart;
 import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.cos.COSName;
@@ -16,6 +23,8 @@ import org.apache.pdfbox.pdmodel.PDResources;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.apache.pdfbox.text.TextPosition;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReportPdfTest {
   private static final String LONG = "決済サービスで障害が発生し、髙橋さんが切り戻しを承認しました。".repeat(10) + "x".repeat(300);
@@ -86,5 +95,54 @@ class ReportPdfTest {
     assertThat(ReportPdf.of(TEXT, "a", Locale.JAPANESE))
         .isEqualTo(ReportPdf.of(TEXT, "a", Locale.JAPANESE))
         .hasSizeLessThan(200_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 1", "14, 2"})
+  void aChartFollowsTheTableAndAddsNoPage(int rows, int pageOfChart) throws IOException {
+    List<IncidentText.Section> sections =
+        new ArrayList<>(
+            Collections.nCopies(
+                rows,
+                new IncidentText.Section(
+                    "Field", List.of("a", "b", "c", "d"), IncidentText.Layout.ROW)));
+    sections.add(
+        new IncidentText.Section("Appendix", List.of("Log"), IncidentText.Layout.NEW_PAGE));
+    List<SeriesChart.Spot> line =
+        List.of(
+            new SeriesChart.Spot(0, 98),
+            new SeriesChart.Spot(100, 0),
+            new SeriesChart.Spot(400, 5),
+            new SeriesChart.Spot(450, 98),
+            new SeriesChart.Spot(600, 97));
+    SeriesChart series =
+        new SeriesChart(
+            "failing\nrequests",
+            Instant.EPOCH,
+            Instant.EPOCH.plusSeconds(600),
+            "35%",
+            "0%",
+            line,
+            98,
+            OptionalDouble.empty(),
+            List.of(390.0));
+    byte[] pdf =
+        ReportPdf.of(
+            new IncidentText("Report", sections),
+            Optional.of(new ReportChart(series, "From then.", "Lines.", "No request fails.")),
+            "a",
+            Locale.ENGLISH);
+    PDFTextStripper page = new PDFTextStripper();
+    page.setStartPage(pageOfChart);
+    page.setEndPage(pageOfChart);
+    try (PDDocument read = Loader.loadPDF(pdf);
+        InputStream drawn = read.getPage(pageOfChart - 1).getContents()) {
+      assertThat(read.getNumberOfPages()).isEqualTo(2);
+      assertThat(page.getText(read)).contains("failing requests", "35%", "No request fails.");
+      assertThat(new String(drawn.readAllBytes(), UTF_8).lines())
+          .as("the line, the usual value and the change")
+          .filteredOn(it -> it.endsWith(" l"))
+          .hasSizeGreaterThanOrEqualTo(line.size() + 1);
+    }
   }
 }

@@ -32,6 +32,7 @@ public final class LedIncident implements IncidentWorkflow {
   private static final int OVERFULL = 3;
   private static final String RECOUNT_DAYS = "recount-days-";
   private static final int RECOUNTED = 1;
+  private static final String REPORT_LAYOUT = "report-layout";
 
   private final Input input;
   private final Verifier verifier;
@@ -147,6 +148,12 @@ public final class LedIncident implements IncidentWorkflow {
   public Answer order(Signed<IncidentRecord> signed) {
     if (signed.body().command() instanceof IncidentCommand.Close) {
       lanes.lookAtRunsNow();
+    }
+    if (signed.body().command() instanceof IncidentCommand.Sign) {
+      int layout =
+          Workflow.getVersion(
+              REPORT_LAYOUT, Workflow.DEFAULT_VERSION, IncidentView.Signature.LAYOUT);
+      machine.signInLayout(layout == Workflow.DEFAULT_VERSION ? 0 : layout);
     }
     changed = true;
     recountDays();

@@ -233,6 +233,21 @@ final class LedIncidentTest {
   }
 
   @Test
+  void aSignatureFixesTheLayoutAndReplays() throws Exception {
+    String id = open(HANAKO, IncidentSeverity.SEV4, "", "open");
+    say(id, HANAKO, new IncidentCommand.Close("A false alarm"));
+    for (String field : IncidentView.NEEDED_FIELDS) {
+      say(id, HANAKO, new IncidentCommand.Field(field, "2020-01-01T00:00:00Z"));
+    }
+    say(id, HANAKO, new IncidentCommand.Sign(incidents.view(id).revision()));
+    temporal.sleep(Duration.ofSeconds(1));
+    assertThat(incidents.view(id).signature().orElseThrow().layout())
+        .isEqualTo(IncidentView.Signature.LAYOUT);
+    worker.replayWorkflowExecution(
+        temporal.getWorkflowClient().fetchHistory(IncidentWorkflow.idOf(id)));
+  }
+
+  @Test
   void whatNoStarterSignedIsRefused() {
     String id = open(RUN, IncidentSeverity.SEV4, "", "open");
     IncidentRecord order =

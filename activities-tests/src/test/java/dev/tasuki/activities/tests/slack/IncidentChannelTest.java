@@ -19,6 +19,8 @@ import dev.tasuki.protocol.incident.IncidentDelivery;
 import dev.tasuki.protocol.incident.IncidentPosted;
 import dev.tasuki.protocol.incident.IncidentTold;
 import dev.tasuki.protocol.notice.PageRequest;
+import dev.tasuki.runs.finding.FindingText;
+import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.slack.ChannelMessage;
@@ -32,6 +34,7 @@ import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -237,5 +240,32 @@ class IncidentChannelTest {
     assertThatThrownBy(() -> fixture.announcer.run(asking)).hasMessageContaining("is_archived");
     assertThat(fixture.paged).extracting(PageRequest::groups).containsExactly(List.of("@csirt"));
     assertThat(slack.messages()).isEmpty();
+  }
+
+  @Test
+  void theCardHasTheCauseThatARunHasFound() {
+    FindingText summary = new FindingText("web crashes <!channel>", "");
+    RunFinding.FoundFault fault =
+        new RunFinding.FoundFault(
+            "crash", "shop", "Deployment/web", "", "", summary, List.of(), summary, "", "");
+    RunFinding finding =
+        new RunFinding(
+            Instant.EPOCH,
+            List.of(),
+            Optional.empty(),
+            List.of(fault),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty());
+    IncidentRun run =
+        IncidentRun.of(
+            Views.asking(fixture.clock.instant(), "Drain it?", 1)
+                .withFinding(Optional.of(finding)));
+    incident.runs = List.of(run.brief());
+    assertThat(Json.write(slack.pinned(card()).getFirst().blocks()))
+        .contains("*Suspected cause:* web crashes &lt;!channel&gt;", run.title() + ")");
   }
 }

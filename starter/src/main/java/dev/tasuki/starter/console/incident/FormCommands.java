@@ -30,6 +30,14 @@ final class FormCommands {
       case "todo" ->
           new IncidentCommand.Todo(
               text, form.get("who"), endOfDay(moment(form, "due", zone), zone), "");
+      case "deputy" -> new IncidentCommand.Deputy(form.get("who"));
+      case "attach" -> new IncidentCommand.Attach(text, form.get("address"));
+      case "link" -> new IncidentCommand.Link(form.get("name"), form.get("address"));
+      case "join" -> new IncidentCommand.Join(form.get("run"));
+      case "aware" ->
+          new IncidentCommand.Aware(form.get("trigger"), form.moment("since", zone), text);
+      case "todo-ticket" ->
+          new IncidentCommand.TodoTicket(form.number("about"), form.get("ticket"));
       case "todo-done" -> new IncidentCommand.TodoDone(form.number("about"), text);
       case "reported" -> new IncidentCommand.Reported(about, text);
       case "waive" -> new IncidentCommand.Waive(about, text);

@@ -19,10 +19,15 @@ import java.util.stream.Stream;
 /**
  * The forms of an incident's pages. They only offer: the incident judges each order.
  *
+ * @param triggers what can start regulatory notifications
  * @param may whether {@code policy.may} lets the reader say anything to it
  */
 record IncidentForms(
-    Visit visit, IncidentView incident, TasukiConfiguration.People people, boolean may) {
+    Visit visit,
+    IncidentView incident,
+    TasukiConfiguration.People people,
+    List<String> triggers,
+    boolean may) {
   static final List<String> SEVERITIES =
       Stream.of(IncidentSeverity.values()).map(IncidentSeverity::word).toList();
   static final List<String> TIMES = List.of("occurred", "contained");
@@ -73,8 +78,17 @@ record IncidentForms(
                 reason().optional()));
     forms.add(form("call").asking(who, Input.line("text", text("text")).optional()));
     forms.add(form("fact").asking(note()));
+    forms.addAll(references());
     if (incident.commandedBy(visit.person().name())) {
       forms.add(form("hand-over").asking(who, Input.area("text", text("situation"))));
+      forms.add(
+          ActionForm.of("deputy", text("deputy.name"))
+              .saying(text("deputy.about"))
+              .asking(
+                  Input.select("who", text("deputy"), people.members().keySet(), name -> name)));
+    }
+    if (!triggers.isEmpty()) {
+      forms.add(aware());
     }
     forms.add(
         form("todo")
@@ -84,6 +98,28 @@ record IncidentForms(
                 Input.of("date", "due", text("todo.due"))));
     forms.add(form("close").danger().asking(reason().requiredIf(incident.phase().active())));
     return whileOpen(forms);
+  }
+
+  private List<ActionForm> references() {
+    Input address = Input.line("address", text("address"));
+    return List.of(
+        form("attach")
+            .asking(
+                Input.line("text", text("attach.title")), address.withHint(text("attach.hint"))),
+        form("link")
+            .asking(Input.line("name", text("link.name")).withHint(text("link.hint")), address),
+        form("join").saying(text("join.about")).asking(Input.line("run", text("join.run"))));
+  }
+
+  private ActionForm aware() {
+    return form("aware")
+        .saying(text("aware.about"))
+        .asking(
+            Input.select("trigger", text("aware.trigger"), triggers, name -> name),
+            Input.of("datetime-local", "since", text("aware.since"))
+                .withHint(text("aware.hint", visit.words().zoneName()))
+                .optional(),
+            note().optional());
   }
 
   List<Item> open() {
@@ -110,7 +146,16 @@ record IncidentForms(
     for (IncidentView.Prevention todo : incident.prevention()) {
       ActionForm done =
           form("todo-done").carrying("about", todo.number()).asking(note().optional());
-      items.add(item("todo", wording.todo(todo), todo.done().isPresent(), List.of(done)));
+      ActionForm ticket =
+          form("todo-ticket")
+              .carrying("about", todo.number())
+              .asking(Input.line("ticket", text("todo-ticket.label")));
+      items.add(
+          item(
+              "todo",
+              wording.todo(todo),
+              todo.done().isPresent(),
+              todo.ticket().isEmpty() ? List.of(done, ticket) : List.of(done)));
     }
     return items;
   }

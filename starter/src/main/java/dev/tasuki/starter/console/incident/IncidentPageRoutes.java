@@ -6,6 +6,7 @@ import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.report.IncidentReport;
+import dev.tasuki.incidents.report.ReportChart;
 import dev.tasuki.incidents.report.ReportText;
 import dev.tasuki.incidents.text.IncidentText;
 import dev.tasuki.protocol.policy.Allowances;
@@ -34,6 +35,7 @@ import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The pages of incidents. */
 @Controller(ConsoleLinks.ROOT + "/incidents")
@@ -113,7 +115,11 @@ final class IncidentPageRoutes {
           return new PageReply.Download(
               incident.id() + ".pdf",
               MediaType.APPLICATION_PDF,
-              ReportPdf.of(text(visit, incident), incident.id(), visit.words().language()));
+              ReportPdf.of(
+                  text(visit, incident),
+                  chart(visit, incident),
+                  incident.id(),
+                  visit.words().language()));
         });
   }
 
@@ -179,12 +185,21 @@ final class IncidentPageRoutes {
     return new PageReply.Screen(
         "report",
         new IncidentScreen.Report(
-            forms.incident(), text(visit, forms.incident()), forms.ofReport()));
+            forms.incident(),
+            text(visit, forms.incident()),
+            chart(visit, forms.incident()),
+            new PageWords(visit.words().language(), configuration.zone(), visit.words().now()),
+            forms.ofReport()));
   }
 
   /** A report is sent on, so its times are the installation's and not the reader's. */
   private IncidentText text(Visit visit, IncidentView incident) {
     return ReportText.of(
+        IncidentReport.of(incident), visit.words().language(), configuration.zone());
+  }
+
+  private Optional<ReportChart> chart(Visit visit, IncidentView incident) {
+    return ReportChart.of(
         IncidentReport.of(incident), visit.words().language(), configuration.zone());
   }
 
@@ -194,6 +209,7 @@ final class IncidentPageRoutes {
         visit,
         incident,
         configuration.people(),
+        configuration.incidents().rules().triggers(),
         rights.mayCommand(visit.person(), incident.opening().targets()));
   }
 }

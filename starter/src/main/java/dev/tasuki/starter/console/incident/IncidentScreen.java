@@ -3,12 +3,15 @@ package dev.tasuki.starter.console.incident;
 import dev.tasuki.incidents.model.IncidentEntry;
 import dev.tasuki.incidents.model.IncidentPhase;
 import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.report.ReportChart;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Tone;
 import dev.tasuki.starter.console.form.ActionForm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -30,8 +33,17 @@ public record IncidentScreen(
   /** The open incidents, or with {@code all} also those closed lately. */
   public record Listing(List<IncidentView> incidents, boolean all, List<ActionForm> actions) {}
 
-  /** The report, as its PDF has it. */
-  public record Report(IncidentView incident, IncidentText text, List<ActionForm> actions) {
+  /**
+   * The report, as its PDF has it.
+   *
+   * @param words in the time zone of the report
+   */
+  public record Report(
+      IncidentView incident,
+      IncidentText text,
+      Optional<ReportChart> chart,
+      PageWords words,
+      List<ActionForm> actions) {
     /** The sections, with neighbouring rows of a table together. */
     public List<List<IncidentText.Section>> blocks() {
       List<List<IncidentText.Section>> blocks = new ArrayList<>();

@@ -58,6 +58,9 @@ final class IncidentContext {
   final IncidentMemory memory;
   Instant now;
 
+  /** The layout that a signature given now fixes. */
+  int reportLayout = IncidentView.Signature.LAYOUT;
+
   /** As the command that is being checked says: see {@link IncidentRecord#gone}. */
   List<String> gone = List.of();
 

@@ -69,6 +69,11 @@ public final class IncidentMachine {
     orders.news.adjust();
   }
 
+  /** For the replay of a signature that an earlier release took. */
+  public void signInLayout(int layout) {
+    incident.reportLayout = layout;
+  }
+
   public IncidentMemory memory() {
     return memory;
   }

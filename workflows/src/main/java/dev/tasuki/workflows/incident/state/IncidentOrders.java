@@ -226,7 +226,11 @@ final class IncidentOrders {
       memory.signature =
           Optional.of(
               new IncidentView.Signature(
-                  person.name(), incident.now, sign.revision(), Json.digest(shown)));
+                  person.name(),
+                  incident.now,
+                  sign.revision(),
+                  Json.digest(shown),
+                  incident.reportLayout));
       String digest = memory.signature.orElseThrow().digest();
       incident.announce(Kind.SIGNED, person.name(), String.valueOf(sign.revision()), digest);
     };

@@ -1,0 +1,38 @@
+package dev.tasuki.incidents.model;
+
+import dev.tasuki.runs.finding.FindingText;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A cause that a run of an incident has found. Its texts are not escaped.
+ *
+ * @param object at fault; may be empty
+ * @param run the last one that has found it
+ */
+public record SuspectedCause(String object, String text, IncidentRun run) {
+  private static final int MOST = 3;
+
+  /**
+   * One for each object, in the order in which they were first found; none once responders have
+   * stated the cause.
+   */
+  public static List<SuspectedCause> of(IncidentView view, Locale language) {
+    if (view.fields().containsKey("cause")) {
+      return List.of();
+    }
+    Map<String, SuspectedCause> causes = new LinkedHashMap<>();
+    for (IncidentRun run : view.runs()) {
+      Optional<FindingText> cause = run.finding().flatMap(IncidentFinding::cause);
+      if (cause.isPresent()) {
+        String object = run.finding().orElseThrow().object();
+        String subject = run.target() + " " + (object.isEmpty() ? cause.get().en() : object);
+        causes.put(subject, new SuspectedCause(object, cause.get().in(language), run));
+      }
+    }
+    return causes.values().stream().limit(MOST).toList();
+  }
+}
