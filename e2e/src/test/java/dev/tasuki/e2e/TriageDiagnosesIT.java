@@ -2,10 +2,12 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.sandbox.ConsoleVisitor;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
@@ -44,8 +46,9 @@ final class TriageDiagnosesIT {
     sandbox.configure(
         yaml ->
             yaml.replace(
-                "[node-replace]",
-                "[node-replace, cluster-dns-recover, incident-initial-response]"));
+                    "[node-replace]",
+                    "[node-replace, cluster-dns-recover, incident-initial-response]")
+                + "console: { enabled: true }\n");
     sandbox.startApplications();
     hanako = sandbox.person("hanako");
     sandbox
@@ -130,17 +133,30 @@ final class TriageDiagnosesIT {
                 slack.messages(incident().channel()).stream()
                     .filter(
                         it ->
-                            Stream.of(diagnosis, RunButtons.EXECUTE)
+                            Stream.of(diagnosis, RunButtons.FIX)
                                 .allMatch(Json.write(it.blocks())::contains))
                     .findFirst());
     slack.waitLonger();
-    slack.clickAs(hanako.slackUser(), offer.ts(), RunButtons.EXECUTE);
-    var _ = await(() -> slack.modal(hanako.slackUser()).filter(it -> it.json().has("submit")));
-    slack.submit(hanako.slackUser(), sandbox.clusterName());
+    slack.clickAs(hanako.slackUser(), offer.ts(), RunButtons.FIX);
 
     String id = run("node-replace", it -> it.mode().equals(Mode.EXECUTE.word())).id();
     RunView execution = sandbox.api().run(id, hanako).view();
     assertThat(execution.parameters()).containsEntry("patience", "PT5M");
     assertThat(execution.reason()).isEqualTo(incident + ": Lookups fail");
+  }
+
+  @Test
+  void thePageLinksTheCauseToTheDiagnosisThatFoundIt() throws IOException, InterruptedException {
+    IncidentRun diagnosis = run("node-replace", it -> !it.open());
+    try (ConsoleVisitor visitor = new ConsoleVisitor(sandbox, "hanako")) {
+      String page = visitor.page(ConsoleLinks.incidentPath(incident));
+
+      assertThat(page)
+          .containsSubsequence(
+              "Suspected cause",
+              ConsoleLinks.runPath(diagnosis.id()),
+              "Found by",
+              "finished, nothing changed");
+    }
   }
 }

@@ -7,7 +7,6 @@ import dev.tasuki.incidents.model.IncidentView.Offer;
 import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.model.SuspectedCause;
 import dev.tasuki.incidents.text.IncidentText.Section;
-import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +87,7 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
                 it ->
                     words.text(
                         "suspected.line",
-                        Text.literal(it.text()),
+                        words.local(it.text()),
                         words.title(it.run()),
                         it.run().id())));
   }
@@ -154,7 +153,9 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
 
   private String line(IncidentRun run, RepeatedSentences sentences) {
     boolean finds = run.onlyLooked() || run.handedOver() || Bookkeeping.is(run);
-    return finds ? words.run(run, result -> sentences.shortened(result, words)) : words.run(run);
+    return finds
+        ? words.run(run, sentences.shortened(run.result().in(words.language()), words))
+        : words.run(run);
   }
 
   /** Open runs and regulatory notifications have sections of their own. */

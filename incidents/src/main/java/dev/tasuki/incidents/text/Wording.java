@@ -21,7 +21,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -177,7 +176,7 @@ public final class Wording {
   }
 
   /** A runbook's own message may quote times too. */
-  private String local(String text) {
+  String local(String text) {
     return localTimes ? LocalTimes.in(text, zone) : text;
   }
 
@@ -196,18 +195,14 @@ public final class Wording {
 
   /** With its id last, which commands take. */
   public String run(IncidentRun run) {
-    return run(run, UnaryOperator.identity());
+    return run(run, inWords(run.result()));
   }
 
-  String run(IncidentRun run, UnaryOperator<String> shorten) {
+  String run(IncidentRun run, String result) {
     boolean reads = run.mode().equals("diagnose") || run.mode().equals("dry-run");
     String mode = reads ? text("run.mode." + run.mode()) : "";
     return text(
-        "with-id",
-        with(
-            text("run", title(run), mode, state(run)),
-            local(inWords(Text.literal(shorten.apply(run.result().in(language)))))),
-        run.id());
+        "with-id", with(text("run", title(run), mode, state(run)), local(result)), run.id());
   }
 
   public String duty(DutyClock clock) {

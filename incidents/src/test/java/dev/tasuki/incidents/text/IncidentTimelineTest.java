@@ -92,7 +92,7 @@ final class IncidentTimelineTest {
             "\"Triage\" noted: " + FINDING,
             "The page was sent by phone: aiko",
             "ben acknowledged the page and became incident commander",
-            "\"Diagnose\" on prod-a · handed over, not fixed: The same finding as before.");
+            "\"Diagnose\" on prod-a · handed over, not fixed: The same finding as already shown.");
   }
 
   @Test
