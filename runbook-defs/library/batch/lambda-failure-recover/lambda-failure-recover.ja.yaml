@@ -26,6 +26,7 @@ finish-2.message: >-
   バージョン ${steps.fn.version}（${steps.fn.modified}）に適用できる対処はありません。
   エラーならログ・ロール・呼び出し先を確認するか、toVersion か skipRecords を指定してください。
   スロットリングならアカウントのクォータと、予約数 0 で意図的に停止されていないかを確認してください。
+finding.fix: '${params.name} の${vars.what.ja}を ${vars.to} に変更'
 finding.message: >-
   ${params.name} のエラー率は ${steps.rate.percent} %、スロットリングは ${steps.rate.throttled} 件です。
   稼働バージョンは ${steps.fn.version}（${steps.fn.modified}）、最長実行時間は ${steps.fn.longest < 0 ? "不明" : string(steps.fn.longest)}（秒。上限は ${steps.fn.timeout}）です。

@@ -95,6 +95,7 @@ decide:
             "concurrency": string(vars.doubledConcurrency)}[vars.fix]
       - id: finding
         finish:
+          fix: 'Set the ${vars.what.en} of ${params.name} to ${vars.to}'
           outcome: done
           message: >-
             ${params.name} fails in ${steps.rate.percent} % of calls; ${counted(steps.rate.throttled, "was", "were")} throttled.

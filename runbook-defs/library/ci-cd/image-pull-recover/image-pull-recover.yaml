@@ -75,7 +75,8 @@ decide:
     on-failure: continue
   - id: inGit
     when: steps.trace.way.orValue("") == "git"
-    finish: { outcome: handed-over, message: "${steps.why.finding.en}", next: gitops-fix, with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
+    finish: { fix: 'Fix ${vars.name} in Git',
+              outcome: handed-over, message: "${steps.why.finding.en}", next: gitops-fix, with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
   - id: newRelease
     when: vars.image == "" && vars.cause.fix.action == "roll-back"
     finish:
@@ -94,6 +95,7 @@ decide:
   - id: finding
     when: run.mode == "diagnose"
     finish:
+      fix: 'Give ${vars.name} an image that exists'
       outcome: done
       message: >-
         ${steps.why.finding.en} It would set ${vars.image}. Check who removed the tag,

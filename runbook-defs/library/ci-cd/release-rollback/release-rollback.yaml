@@ -101,7 +101,8 @@ decide:
               next: workload-diagnose, with: { namespace: "${vars.space}", workload: "${vars.name}" } }
   - id: inGit
     when: vars.way == "git" && vars.blamed && !((params.urgent || vars.named) && steps.trace.deployer.pauseHolds.orValue(false))
-    finish: { outcome: handed-over, next: gitops-fix,
+    finish: { fix: 'Fix ${vars.name} in Git',
+              outcome: handed-over, next: gitops-fix,
               message: '${steps.why.finding.en}${params.urgent ? " A pause would not hold, so the fix has to go through Git." : ""}',
               with: { namespace: "${vars.space}", only: '${vars.fix.object.orValue("")}', argoNamespace: "${vars.argoIn}",
                       workload: '${params.workload.startsWith("Application/") ? "" : vars.name}' } }
@@ -126,7 +127,8 @@ decide:
     with: { images: "${vars.release.previousImages}", forwardOnly: "${vars.release.forwardOnly}" }
   - id: finding
     when: run.mode == "diagnose"
-    finish: { outcome: done, message: '${steps.why.finding.en} This run would roll back to ${vars.to} from ${vars.from}, deployed at ${vars.at}
+    finish: { fix: 'Roll ${vars.name} back',
+              outcome: done, message: '${steps.why.finding.en} This run would roll back to ${vars.to} from ${vars.from}, deployed at ${vars.at}
               (${vars.byArgo ? "entries of the history of Application " + steps.app.managedBy.name : "revisions of " + vars.name}). Check whether it migrated data.' }
 
 act:

@@ -16,6 +16,7 @@ parameters.steady: エラー率が平常を保つべき時間
 parameters.region: リージョン。空なら対象のリージョン
 lb.title: ターゲットの状態とエラー数を確認
 manual.message: ${steps.lb.finding.ja}
+finding.fix: '${vars.names.join(", ")} の登録を解除'
 finding.message: ${steps.lb.finding.ja} 実行すると ${vars.names.join(", ")} の登録を解除します。
 before.evidence: 登録解除前のターゲット
 deregister.title: ${vars.names.join(", ")} の登録を解除

@@ -45,7 +45,8 @@ decide:
   - set: { names: "steps.lb.outliers.map(t, t.id)" }
   - id: finding
     when: run.mode == "diagnose"
-    finish: { outcome: done, message: '${steps.lb.finding.en} This run would deregister ${vars.names.join(", ")}.' }
+    finish: { fix: 'Deregister ${vars.names.join(", ")}',
+              outcome: done, message: '${steps.lb.finding.en} This run would deregister ${vars.names.join(", ")}.' }
 
 protect:
   - id: before

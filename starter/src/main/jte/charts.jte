@@ -44,7 +44,7 @@
         <p class="figure muted">–</p><p class="muted">${words.text("chart.no-ends")}</p>
       @endfor
       @if(!runs.outcomes().isEmpty())
-        <p class="legend">@for(String tone : List.of("good", "unverified", "skipped", "bad"))<span class="${tone}">${words.text("chart.outcome." + tone)}</span>@endfor</p>
+        <p class="legend">@for(String tone : List.of("good", "unverified", "looked", "skipped", "bad"))<span class="${tone}">${words.text("chart.outcome." + tone)}</span>@endfor</p>
       @endif
     </section>
   @endfor

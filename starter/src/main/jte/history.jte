@@ -22,11 +22,13 @@
       @for(var runs : page.runs().value().stream().toList())
         @if(runs.cut())<p class="row late">${words.text("history.cut")}</p>@endif
         @for(var one : runs.page())
-          !{var run = one.run(); var tone = Tone.ofRun(run.shownState());}
+          !{var run = one.run(); var tone = Tone.ofRun(run.shownState(), run.mode());}
           <div class="row">
             @template.parts.icon(name = tone.icon(), tone = tone.style())
             <div class="grow">
               <a class="title" href="${PagePaths.run(run.id())}">${one.title()}</a>
+              @if(!one.subject().isEmpty())<span class="code">${one.subject()}</span>@endif
+              @if(runs.results().containsKey(run.id()))<p>${runs.results().get(run.id())}</p>@endif
               <p class="muted facts">
                 <span>${run.target()}</span><span>${words.mode(run.mode())}</span><span>${words.text("by", run.requester())}</span>
                 @if(one.incident().isPresent())<span><a href="${PagePaths.incident(one.incident().get())}">${one.incident().get()}</a></span>@endif
@@ -35,7 +37,7 @@
               </p>
             </div>
             <div class="end">
-              @template.parts.badge(tone = tone, label = words.state(run.shownState()))
+              @template.parts.badge(tone = tone, label = words.state(run.shownState(), run.mode()))
               @if(page.activity().isPresent())@template.parts.evidence(visit = visit, of = PagePaths.run(run.id()), brief = true)@endif
             </div>
           </div>

@@ -6,7 +6,8 @@
 @param InboxPage page
 !{var words = visit.words();}
 @template.parts.layout(visit = visit, title = (page.forYou() > 0 ? "(" + page.forYou() + ") " : "") + words.text("nav.inbox"), section = "inbox", every = 4, body = @`
-  <header class="top"><div class="grow"><h1>${words.text("nav.inbox")}</h1><p class="muted">${words.text("inbox.about")}</p></div></header>
+  <header class="top"><div class="grow"><h1>${words.text("nav.inbox")}</h1></div></header>
+  <div id="troubles" class="stack" data-live>@template.inbox.troubles(visit = visit, troubles = page.troubles())</div>
   <div id="inbox" data-live>
     <nav class="tabs" aria-label="${words.text("nav.inbox")}">
       <a href="/console" aria-current="${page.others() ? null : "page"}">${words.text("inbox.you")} <span class="count">${page.forYou()}</span></a>
@@ -35,11 +36,7 @@
           </div>
         </a>
       @else
-        <div class="empty">
-          @template.parts.icon(name = "check", tone = "good")
-          <h2>${words.text(page.others() ? "inbox.none.others" : "inbox.none")}</h2>
-          <p>${words.text("inbox.none.about")}</p>
-        </div>
+        <p class="row muted">${words.text(page.others() ? "inbox.none.others" : "inbox.none")}</p>
       @endfor
     </div>
     @template.parts.pager(visit = visit, more = page.more())

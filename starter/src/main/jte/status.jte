@@ -10,8 +10,9 @@
 @template.parts.layout(visit = visit, title = words.text("nav.status"), section = "status", every = 15, body = @`
   <header class="top"><div class="grow"><h1>${words.text("nav.status")}</h1></div></header>
   <div class="stack" id="switches" data-live>
+    @if(page.lacksWorker())<p class="banner bad" role="alert">@template.parts.icon(name = "alert")<strong>${words.text("status.no-worker")}</strong></p>@endif
     <section class="card row wraps hero">
-      <span class="tile ${stopped ? "bad" : unknown ? "idle" : "good"}">@template.parts.icon(name = stopped || unknown ? "alert" : "check")</span>
+      <span class="tile ${stopped ? "bad" : unknown || page.lacksWorker() ? "idle" : "good"}">@template.parts.icon(name = stopped || unknown ? "alert" : "check")</span>
       <div class="grow">
         <h2>${words.text(stopped ? "status.stopped" : unknown ? "status.unknown" : "status.running")}</h2>
         @if(page.everythingPaused().isPresent())
@@ -27,6 +28,7 @@
     <div class="pairs">
       @template.status.switches(visit = visit, page = page)
       @template.status.limits(visit = visit, page = page)
+      @template.status.duty(words = words, page = page)
     </div>
     <section class="card">
       <h2>${words.text("status.readiness")}</h2>

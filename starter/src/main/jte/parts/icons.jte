@@ -8,6 +8,7 @@
   <symbol id="icon-alert" viewBox="0 0 20 20"><path d="M10 2.5 18.3 17H1.7zM10 8v4m0 2.5v.01"/></symbol>
   <symbol id="icon-inbox" viewBox="0 0 20 20"><path d="M2 11l2.5-7h11L18 11v5H2zm0 0h4.5l1 2h5l1-2H18"/></symbol>
   <symbol id="icon-incidents" viewBox="0 0 20 20"><path d="M10 2c.5 3.5 5.5 5.5 5.5 10.5a5.5 5.5 0 0 1-11 0C4.5 10 6 8.5 7 7.5c.2 1.3.8 2 1.5 2.3C8.2 7 8.5 4 10 2z"/></symbol>
+  <symbol id="icon-alerts" viewBox="0 0 20 20"><path d="M3.5 14.5h13L15 12V8A5 5 0 0 0 5 8v4zM8.3 17.3h3.4"/></symbol>
   <symbol id="icon-runbooks" viewBox="0 0 20 20"><path d="M10 5C8 3.5 5 3.5 2 4v12c3-.5 6-.5 8 1 2-1.5 5-1.5 8-1V4c-3-.5-6-.5-8 1zv12"/></symbol>
   <symbol id="icon-history" viewBox="0 0 20 20"><path d="M2.5 10a7.5 7.5 0 1 0 2.4-5.5L2.5 7m0-4v4h4M10 6v4l3 2"/></symbol>
   <symbol id="icon-status" viewBox="0 0 20 20"><path d="M1.5 10h4l2.5-6.5 4 13 2.5-6.5h4"/></symbol>

@@ -1,3 +1,4 @@
+@import dev.tasuki.runs.finding.FixOffer
 @import dev.tasuki.runs.view.RunView
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
@@ -24,7 +25,7 @@
     <ol class="effects">
       @for(var step : question.steps())
         <li>
-          <p><strong>${StepRow.title(run, step.path())}</strong> @template.parts.badge(tone = Tone.ofRisk(step.risk()), label = words.risk(step.risk()))</p>
+          <p><strong>${StepRow.title(run, step.path(), words.language())}</strong> @template.parts.badge(tone = Tone.ofRisk(step.risk()), label = words.risk(step.risk()))</p>
           @for(var effect : step.effectTexts())
             <p class="sentence">${words.said(effect)}</p>
           @else
@@ -52,7 +53,7 @@
       <p class="muted">${words.text("approval.digest", question.revision(), question.digest())}</p>
     </details>
   </div>
-  <footer>
+  <div class="quorum">
     <p class="muted facts">
       <span>${words.text("approval.given", question.given(), question.approvals().size())}</span>
       @if(!question.approved().isEmpty())<span>${words.ofRuns("step.approved", String.join(", ", question.approved()))}</span>@endif
@@ -61,6 +62,8 @@
         @if(one.person().equals(visit.person().name()))<span>${words.text("approval.excluded", words.ofRuns("excluded." + one.why(), one.person(), one.form()))}</span>@endif
       @endfor
     </p>
-    @template.parts.actions(visit = visit, forms = actions)
-  </footer>
+  </div>
+  @if(!actions.isEmpty())
+    <footer>@template.parts.actions(visit = visit, forms = actions, atOnce = FixOffer.isApprovedAtOnce(run, question) ? "approve" : "")</footer>
+  @endif
 </section>

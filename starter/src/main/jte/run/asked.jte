@@ -8,7 +8,7 @@
   <section class="card request held">
     <header>@template.parts.icon(name = "alert")<span class="grow">${words.text("inbox.held")}</span>@template.parts.time(words = words, at = held.what().since(), ago = true)</header>
     <div class="pad stack">
-      <h2>${StepRow.title(run, held.what().path())}</h2>
+      <h2>${StepRow.title(run, held.what().path(), words.language())}</h2>
       <p class="written sentence">${words.said(held.what().whyText())} <span class="code">${held.what().code()}</span></p>
       @if(held.what().unknown())<p class="banner bad">${words.ofRuns("held.unknown")}</p>@endif
     </div>
@@ -17,6 +17,9 @@
       @template.parts.actions(visit = visit, forms = held.actions())
     </footer>
   </section>
+@endfor
+@for(var pause : page.pauses())
+  <p class="banner waiting"><span>${words.said(pause.inWords())} <strong>${words.text("approval.paused")}</strong></span></p>
 @endfor
 @for(var approval : page.approvals())
   @template.run.approval(visit = visit, run = run, question = approval.what(), actions = approval.actions())

@@ -11,6 +11,9 @@
     @if(page.parent().isPresent())
       <dt>${words.text("run.parent")}</dt><dd><a href="${PagePaths.run(page.parent().get())}">${words.text("run.parent.open")}</a></dd>
     @endif
+    @if(run.origin().isPresent())
+      <dt>${words.text("run.finding")}</dt><dd><a href="${PagePaths.run(run.origin().get().diagnosis())}">${words.text("run.diagnosis")}</a></dd>
+    @endif
     @if(page.incident().isPresent())
       <dt>${words.text("incident")}</dt><dd><a href="${PagePaths.incident(page.incident().get())}">${page.incident().get()}</a></dd>
     @endif

@@ -37,7 +37,7 @@
         <span class="avatar" aria-hidden="true">${answer.person().isEmpty() ? "" : answer.person().substring(0, 1)}</span>
         <div class="grow">
           <p class="sentence"><strong>${words.ofRuns("answered." + answer.what(), answer.person())}</strong></p>
-          @if(!answer.path().isEmpty())<p class="muted">${StepRow.title(run, answer.path())}</p>@endif
+          @if(!answer.path().isEmpty())<p class="muted">${StepRow.title(run, answer.path(), words.language())}</p>@endif
           @if(!answer.reason().isEmpty())<p class="written">${answer.reason()}</p>@endif
           @template.parts.values(words = words, values = answer.fields())
         </div>

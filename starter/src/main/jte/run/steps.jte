@@ -13,7 +13,7 @@
         <span class="state" role="img" aria-label="${state}" title="${state}">@template.parts.icon(name = tone.icon(), tone = tone.style())</span>
         <div class="grow">
           <p title="${step.action()}">@if(row.child().isPresent())<a href="${PagePaths.run(row.child().get())}">${row.title()}</a>@else${row.title()}@endif</p>
-          @if(!step.detail().isEmpty() && step.state() != StepState.SKIPPED)<p class="muted detail">${row.detail(words)}</p>@endif
+          @if(!step.detail().isEmpty() && step.state() != StepState.SKIPPED && !step.kind().equals("finish"))<p class="muted detail">${row.detail(words)}</p>@endif
           @if(step.attempts() > 1)<p class="muted detail">${words.ofRuns("step.attempts", step.attempts())}</p>@endif
         </div>
         <svg class="bar ${tone.style()}" viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true"><rect x="${row.from()}" width="${row.width()}" height="10"/></svg>

@@ -17,15 +17,18 @@ import dev.tasuki.e2e.console.Visitor.Form;
 import dev.tasuki.e2e.console.Visitor.Seen;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.ShownLinks;
 import dev.tasuki.sandbox.process.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
@@ -85,6 +88,43 @@ final class ConsoleIT {
       assertThat(phone.page().errors()).isEmpty();
       assertThat(console.sandbox().slack().fake().messages()).isEmpty();
     }
+  }
+
+  @Test
+  void aProposedFixIsOnTheFirstPageUntilItsAlertIsOverAndWhoeverOpensItNeedsAnotherApprover() {
+    Visitor hanako = console.as(HANAKO);
+    String node = console.sandbox().kubernetes().nodes().getFirst().at("/metadata/name").asText();
+    String alert =
+        SampleAlert.nodeNotReady(
+                console.sandbox().clusterName(), node, "firing", Instant.now(), new TreeMap<>())
+            .replace("KubeNodeNotReady", "NodeIsNoisy");
+    String diagnosis = console.sandbox().sendAlert(alert).runs().getFirst();
+
+    Seen first = await(hanako, "/console", "Cordon " + node);
+    assertThat(first.text()).contains(node + " is noisy.");
+    assertThat(hanako.get(runPath(diagnosis)).html())
+        .contains("badge looked")
+        .doesNotContain("badge good");
+    String fix = hanako.submit(first.form("fix")).path();
+    Seen asked = await(hanako, fix, "Cordon " + node + "?");
+    assertThat(asked.text()).contains("alert NodeIsNoisy", node + " is noisy.");
+    assertThat(asked.html()).doesNotContain("data-order=\"approve\"");
+
+    Visitor taro = console.as(TARO);
+    Seen joined = taro.submit(taro.get(runPath(diagnosis)).form("fix"));
+    assertThat(joined.path()).isEqualTo(fix);
+    taro.submit(joined.form("deny").with("reason", "It is only loud."));
+    await(hanako, "/console", "The last fix: denied");
+    assertThat(hanako.get("/console/history?q=noisy+" + node).text())
+        .contains("Take a noisy node out of service");
+    assertThat(hanako.get("/console/history?q=noisy+elsewhere").text())
+        .doesNotContain("Take a noisy node out of service");
+
+    assertThat(console.sandbox().sendAlert(alert.replace("firing", "resolved")).status())
+        .isEqualTo(202);
+    await(hanako, "/console", page -> !page.text().contains(" is noisy."));
+    assertThat(hanako.get("/console/alerts").text())
+        .contains("NodeIsNoisy", "started a diagnosis", "resolved");
   }
 
   @Test
@@ -266,6 +306,17 @@ final class ConsoleIT {
     String report = incident + "/report";
     assertThat(taro.submit(taro.get(incident).form("news").with("text", "We look.")).text())
         .contains(MARKUP, "Commander: taro", "Latest update We look.");
+    taro.submit(
+        taro.get(incident)
+            .form("link")
+            .with("name", "war-room", "address", "https://meet.example/a"));
+    assertThat(
+            taro.submit(
+                    taro.get(incident)
+                        .form("fact")
+                        .with("text", "See https://grafana.example/d/x."))
+                .html())
+        .contains("<a href=\"https://grafana.example/d/x\"", "No diagnosis has found a cause yet.");
     taro.submit(taro.get(incident).form("close").with("text", "It passed."));
     for (String field : List.of("cause", "scope")) {
       taro.submit(taro.get(report).form("field", field).with("text", "The " + field));
@@ -328,7 +379,7 @@ final class ConsoleIT {
                     .contains("class=\"flow\"")
                     .doesNotContain("${"));
     for (String page :
-        List.of("", "?for=others", "/incidents", "/history", "/status", "/sign-in")) {
+        List.of("", "?for=others", "/incidents", "/alerts", "/history", "/status", "/sign-in")) {
       inBothLanguages(hanako, "/console" + page);
     }
     for (String query :

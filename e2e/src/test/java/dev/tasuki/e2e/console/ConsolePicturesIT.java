@@ -56,7 +56,8 @@ final class ConsolePicturesIT {
         Chromium chromium = Chromium.start(Chromium.needed(), 1280, 800)) {
       pages.put("inbox", "/console");
       arrange(console);
-      for (String name : List.of("incidents", "runbooks", "history", "status", "no-such-page")) {
+      for (String name :
+          List.of("incidents", "alerts", "runbooks", "history", "status", "no-such-page")) {
         pages.put(name, "/console/" + name);
       }
       pages.put("runbook", "/console/runbooks/node-replace?target=prod-a");
@@ -76,9 +77,6 @@ final class ConsolePicturesIT {
       device.follow("aside form button");
       pictures(device, "plan");
 
-      device.open(console.sandbox().starterUrl() + pages.get("approval"));
-      Path ofReadme = Path.of(System.getProperty("tasuki.pictures", "target/pictures"));
-      device.picture(ofReadme.resolve("console-" + language + ".png"), 1200, 800, 800);
       assertThat(tooWide).isEmpty();
       assertThat(device.page().errors()).allMatch(error -> error.contains("no-such-page"));
     }

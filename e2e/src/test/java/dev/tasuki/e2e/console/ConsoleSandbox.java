@@ -54,6 +54,8 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
         runbooks.resolve("by-hand.yaml"), ResourceText.of(Recovery.class, "by-hand.yaml"));
     Files.writeString(
         runbooks.resolve("unmeasured.yaml"), ResourceText.of(Recovery.class, "unmeasured.yaml"));
+    Files.writeString(
+        runbooks.resolve("proposing.yaml"), ResourceText.of(Recovery.class, "proposing.yaml"));
     Sandbox sandbox =
         Sandbox.prepare(
             new SandboxOptions(

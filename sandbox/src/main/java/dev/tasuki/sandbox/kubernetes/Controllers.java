@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox.kubernetes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -65,7 +66,40 @@ final class Controllers {
     daemons();
     place();
     ready();
+    report();
     budgets.recompute();
+  }
+
+  /** Writes into each set's status how many of its pods are there and Ready. */
+  private void report() {
+    for (Resource kind :
+        List.of(Resource.REPLICA_SETS, Resource.STATEFUL_SETS, Resource.DAEMON_SETS)) {
+      for (ObjectNode set : store.all(kind)) {
+        ObjectNode status = status(kind, set);
+        if (!status.equals(set.path("status"))) {
+          set.set("status", status);
+          store.put(kind, set);
+        }
+      }
+    }
+  }
+
+  private ObjectNode status(Resource kind, ObjectNode set) {
+    List<ObjectNode> pods = pods(set).stream().filter(pod -> !Fields.terminating(pod)).toList();
+    int ready = (int) pods.stream().filter(pod -> Fields.condition(pod, "Ready")).count();
+    ObjectNode status = Json.mapper().createObjectNode();
+    if (kind.equals(Resource.DAEMON_SETS)) {
+      return status
+          .put("desiredNumberScheduled", pods.size())
+          .put("currentNumberScheduled", pods.size())
+          .put("updatedNumberScheduled", pods.size())
+          .put("numberReady", ready)
+          .put("numberAvailable", ready);
+    }
+    status.put("replicas", pods.size()).put("readyReplicas", ready).put("availableReplicas", ready);
+    return kind.equals(Resource.STATEFUL_SETS)
+        ? status.put("updatedReplicas", pods.size())
+        : status;
   }
 
   private void end() {

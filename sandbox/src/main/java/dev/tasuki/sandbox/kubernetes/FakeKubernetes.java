@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -194,6 +195,18 @@ public final class FakeKubernetes implements KubernetesCluster {
   private void add(Resource resource, ObjectNode object) {
     locked(
         () -> {
+          String namespace = object.at("/metadata/namespace").asText();
+          if (!namespace.isEmpty() && store.find(Resource.NAMESPACES, namespace).isEmpty()) {
+            store.create(
+                Resource.NAMESPACES,
+                Json.mapper()
+                    .valueToTree(
+                        Manifests.named(
+                            "v1",
+                            "Namespace",
+                            namespace,
+                            Map.of("status", Map.of("phase", "Active")))));
+          }
           ObjectNode stored = store.create(resource, object);
           controllers.tick();
           return stored;

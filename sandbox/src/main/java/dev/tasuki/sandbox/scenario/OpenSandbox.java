@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The sandbox of {@code tasuki up}: it has a user's runbooks, allows drills, and brings failures
@@ -25,13 +26,17 @@ public final class OpenSandbox implements AutoCloseable {
   /** The one scenario on a cluster that the fake cluster can do too. */
   private static final String NODE = "node";
 
-  /** Production cannot be marked for drills. */
+  /**
+   * Production cannot be marked for drills. One user alone can open the fix of an alert and approve
+   * it.
+   */
   private static final String DRILLS =
       """
       clusters: { prod-a: { environment: test, drills: true } }
       accounts: { prod: { environment: test, drills: true } }
       people: { groups: { "@drill-organisers": [hanako, taro] } }
       drills: { organisers: "@drill-organisers" }
+      policy: { alert-is-requester: true }
       """;
 
   private final ScenarioSandbox scenarios;
@@ -63,7 +68,13 @@ public final class OpenSandbox implements AutoCloseable {
 
   /** Writes {@code tasuki.yml}. Each of these groups that it lacks gets all of the users. */
   public synchronized void configure(Collection<String> groups) throws IOException {
-    scenarios.adjust(all -> adjusted(all, groups));
+    configure(groups, UnaryOperator.identity());
+  }
+
+  /** The same with further settings. */
+  public synchronized void configure(Collection<String> groups, UnaryOperator<ObjectNode> more)
+      throws IOException {
+    scenarios.adjust(all -> more.apply(adjusted(all, groups)));
   }
 
   public synchronized void startApplications() throws IOException {

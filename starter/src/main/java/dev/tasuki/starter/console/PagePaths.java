@@ -20,6 +20,11 @@ public final class PagePaths {
     return ConsoleLinks.ROOT + "/runbooks/" + WebUi.encoded(id);
   }
 
+  /** The form of a runbook, filled in with what a run offers. */
+  public static String offer(String runbook, String run, int number) {
+    return runbook(runbook) + "?from=" + WebUi.encoded(run) + "&offer=" + number;
+  }
+
   public static String historyOf(String target) {
     return ConsoleLinks.ROOT + "/history?target=" + WebUi.encoded(target);
   }

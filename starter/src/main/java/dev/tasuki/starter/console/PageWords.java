@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,6 +28,9 @@ import java.util.stream.Stream;
 public final class PageWords {
   private static final Pattern STORED_DURATION =
       Pattern.compile("PT(?=\\d)(\\d{1,6}H)?(\\d{1,2}M)?(\\d{1,2}S)?");
+
+  private static final Pattern UTC_TIME =
+      Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,9})?Z");
 
   private final Locale language;
   private final ZoneId zone;
@@ -63,6 +68,21 @@ public final class PageWords {
     return ofRuns.text(key, arguments);
   }
 
+  /** A sentence of a finding, which has its times in UTC. */
+  public String withLocalTimes(String sentence) {
+    return UTC_TIME
+        .matcher(sentence)
+        .replaceAll(found -> Matcher.quoteReplacement(timeOr(found.group())));
+  }
+
+  private String timeOr(String written) {
+    try {
+      return time(Instant.parse(written));
+    } catch (DateTimeParseException e) { // A log line may hold anything that looks like a time.
+      return written;
+    }
+  }
+
   public String said(Text text) {
     return LocalTimes.in(text, language, zone);
   }
@@ -88,6 +108,13 @@ public final class PageWords {
       return text("state." + word);
     }
     return RunState.hasText(word) ? ofRuns("run." + word) : word;
+  }
+
+  /** The same, where a diagnosis that is done does not read like a repair. */
+  public String state(String word, String mode) {
+    return word.equals(RunState.DONE.word()) && mode.equals(Mode.DIAGNOSE.word())
+        ? text("state.diagnosed")
+        : state(word);
   }
 
   public String mode(String word) {

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.console;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
@@ -15,6 +16,8 @@ public enum Tone {
   BAD("cross"),
   HELD("alert"),
   UNVERIFIED("alert"),
+  /** Over, without having fixed anything. */
+  LOOKED("search"),
   IDLE("circle"),
   SKIPPED("skip");
 
@@ -31,6 +34,12 @@ public enum Tone {
   /** Its class in the style sheet. */
   public String style() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Green means fixed, so a diagnosis or a dry run is never green. */
+  public static Tone ofRun(String word, String mode) {
+    Tone tone = ofRun(word);
+    return tone == GOOD && !mode.equals(Mode.EXECUTE.word()) ? LOOKED : tone;
   }
 
   /** For a word of {@link RunState#shown}. */
@@ -50,7 +59,8 @@ public enum Tone {
       case RUNNING, UNDOING -> BUSY;
       case WAITING, PAUSED -> WAITING;
       case HELD -> HELD;
-      case DONE, NO_ACTION, HANDED_OVER -> GOOD;
+      case DONE -> GOOD;
+      case NO_ACTION, HANDED_OVER -> LOOKED;
       case REFUSED, DENIED, ABORTED -> SKIPPED;
       case FAILED, TERMINATED, TIMED_OUT -> BAD;
     };

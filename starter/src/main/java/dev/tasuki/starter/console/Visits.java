@@ -66,7 +66,10 @@ public final class Visits {
             () -> FormValues.NONE,
             visit -> {
               Visit told =
-                  notice.map(text -> visit.saying(new Banner(text, List.of(), ""))).orElse(visit);
+                  notice
+                      .filter(text -> !text.isEmpty())
+                      .map(text -> visit.saying(new Banner(text, List.of(), "")))
+                      .orElse(visit);
               return respond(browser, told, HttpStatus.OK, page);
             });
     return notice.isPresent() ? response.cookie(browser.clear(Browser.NOTICE)) : response;

@@ -44,6 +44,7 @@ record FailureRows(
   record Listed(
       RunSummary summary,
       String environment,
+      String subject,
       Instant since,
       Optional<String> alert,
       Optional<String> triaged,
@@ -142,7 +143,9 @@ record FailureRows(
                 .map(AlertOrigin::name)
                 .distinct()
                 .toList(),
-            card.map(FindingCard::object).orElse(""),
+            card.map(FindingCard::object)
+                .filter(object -> !object.isEmpty())
+                .orElse(shown.subject()),
             card.map(FindingCard::harm)
                 .filter(harm -> !harm.isEmpty())
                 .or(

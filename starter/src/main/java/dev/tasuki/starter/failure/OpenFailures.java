@@ -1,18 +1,14 @@
 package dev.tasuki.starter.failure;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.OpenFailure;
-import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.alert.RecentAlerts;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.RunbookTitles;
-import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.starter.run.listing.RunIndex;
@@ -25,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,30 +34,25 @@ public final class OpenFailures {
   private static final Duration LATELY = Duration.ofDays(1);
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final int MOST = 30;
-  private static final int AT_ONCE = 5;
 
   private final RunIndex index;
-  private final TemporalRuns temporal;
+  private final ListedViews views;
   private final RecentAlerts alerts;
   private final Incidents incidents;
   private final Allowances allowances;
   private final RunbookTitles titles;
   private final Clock clock;
 
-  /** Of runs that are over, by their id and start. */
-  private final Cache<List<Object>, RunView> ended =
-      CacheBuilder.newBuilder().maximumSize(200).build();
-
   OpenFailures(
       RunIndex index,
-      TemporalRuns temporal,
+      ListedViews views,
       RecentAlerts alerts,
       Incidents incidents,
       Allowances allowances,
       RunbookTitles titles,
       Clock clock) {
     this.index = index;
-    this.temporal = temporal;
+    this.views = views;
     this.alerts = alerts;
     this.incidents = incidents;
     this.allowances = allowances;
@@ -90,15 +80,11 @@ public final class OpenFailures {
     RunIndex.Found listed = index.all(lately, run -> run.visibleTo(person, allowances));
     List<FailureRows.Listed> all = listed.runs().stream().map(OpenFailures::listed).toList();
     List<FailureRows.Listed> open = FailureRows.open(all, alerts.resolved(), isActive(person, all));
-    Map<String, RunView> views =
-        open.stream()
-            .limit(MOST)
-            .gather(Gatherers.mapConcurrent(AT_ONCE, run -> view(run.summary())))
-            .flatMap(Optional::stream)
-            .collect(Collectors.toMap(RunView::id, view -> view, (first, _) -> first));
+    List<FailureRows.Listed> newest = open.stream().limit(MOST).toList();
+    Map<String, RunView> read =
+        views.of(newest.stream().map(FailureRows.Listed::summary).toList(), PATIENCE);
     return new Found(
-        new FailureRows(all, views, language, id -> titles.of(id, language))
-            .of(open.stream().limit(MOST).toList()),
+        new FailureRows(all, read, language, id -> titles.of(id, language)).of(newest),
         listed.cut() || open.size() > MOST);
   }
 
@@ -106,6 +92,7 @@ public final class OpenFailures {
     return new FailureRows.Listed(
         run.summary(),
         run.environment().orElse(""),
+        run.subject(),
         run.since(),
         run.alert(),
         run.incident().filter(_ -> run.isOfTriage()),
@@ -126,23 +113,6 @@ public final class OpenFailures {
     } catch (RunbookException e) {
       LOG.warn("it is not known which incidents go on: {}", e.error().id());
       return _ -> true;
-    }
-  }
-
-  /** A run that cannot be read is listed without its finding. */
-  private Optional<RunView> view(RunSummary run) {
-    List<Object> key = List.of(run.id(), run.started());
-    try {
-      RunView view =
-          Optional.ofNullable(ended.getIfPresent(key))
-              .orElseGet(() -> temporal.within(PATIENCE, () -> temporal.view(run.id())));
-      if (view.state().ended()) {
-        ended.put(key, view);
-      }
-      return Optional.of(view);
-    } catch (RunbookException e) {
-      LOG.debug("a failure is listed without its finding: {}", e.error().id());
-      return Optional.empty();
     }
   }
 }

@@ -27,7 +27,7 @@ final class Charts {
   private static final int RUNBOOKS = 8;
   private static final int WHOLE = 1_000;
   private static final List<Tone> ENDS =
-      List.of(Tone.GOOD, Tone.UNVERIFIED, Tone.SKIPPED, Tone.BAD);
+      List.of(Tone.GOOD, Tone.UNVERIFIED, Tone.LOOKED, Tone.SKIPPED, Tone.BAD);
 
   private Charts() {}
 
@@ -74,7 +74,9 @@ final class Charts {
     List<Share> shares = new ArrayList<>();
     int before = 0;
     for (Tone tone : ENDS) {
-      int number = (int) runs.stream().filter(run -> Tone.ofRun(run.shownState()) == tone).count();
+      int number =
+          (int)
+              runs.stream().filter(run -> Tone.ofRun(run.shownState(), run.mode()) == tone).count();
       if (number > 0) {
         shares.add(new Share(tone, number, before * WHOLE / longest, number * WHOLE / longest));
       }

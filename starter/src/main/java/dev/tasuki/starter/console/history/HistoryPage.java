@@ -10,6 +10,7 @@ import dev.tasuki.starter.console.form.Input;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -28,11 +29,17 @@ public record HistoryPage(
    * One page of the runs that were found.
    *
    * @param cut whether there may be older ones than were read
+   * @param results of the runs of the page, by id, as far as they were read in time
    */
   public record RunList(
-      List<Listed> page, int all, boolean more, boolean cut, List<Outcomes> outcomes) {}
+      List<Listed> page,
+      Map<String, String> results,
+      int all,
+      boolean more,
+      boolean cut,
+      List<Outcomes> outcomes) {}
 
-  public record Listed(RunSummary run, String title, Optional<String> incident) {}
+  public record Listed(RunSummary run, String title, String subject, Optional<String> incident) {}
 
   /** How the runs of one runbook ended. */
   public record Outcomes(String title, int runs, List<Share> shares) {}

@@ -4,9 +4,12 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.finding.FindingCard;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.PageWords;
@@ -17,11 +20,13 @@ import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.Input;
 import dev.tasuki.starter.console.history.HistoryPage.Listed;
 import dev.tasuki.starter.console.history.HistoryPage.RunList;
+import dev.tasuki.starter.failure.ListedViews;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.starter.run.listing.RunIndex;
+import dev.tasuki.values.message.ShortText;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -32,6 +37,7 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -39,8 +45,11 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The history, and the downloads of evidence. */
@@ -50,6 +59,7 @@ import java.util.stream.Stream;
 final class HistoryRoutes {
   private static final int PAGE = 25;
   private static final int DAYS = 30;
+  private static final Duration PATIENCE = Duration.ofMillis(500);
   private static final String ZIP = "application/zip";
 
   private final TasukiConfiguration configuration;
@@ -60,6 +70,7 @@ final class HistoryRoutes {
   private final ConfiguredTargets targets;
   private final RunbookTitles titles;
   private final JournalReads journal;
+  private final ListedViews views;
 
   HistoryRoutes(
       TasukiConfiguration configuration,
@@ -69,7 +80,9 @@ final class HistoryRoutes {
       Incidents incidents,
       ConfiguredTargets targets,
       RunbookTitles titles,
-      JournalReads journal) {
+      JournalReads journal,
+      ListedViews views) {
+    this.views = views;
     this.configuration = configuration;
     this.visits = visits;
     this.index = index;
@@ -186,16 +199,53 @@ final class HistoryRoutes {
                     new Listed(
                         run.summary(),
                         titles.of(run.run().getWorkflowType(), visit.words().language()),
+                        run.subject(),
                         run.incident()))
+            .filter(run -> matches(run, visit.query().get("q")))
             .sorted(Comparator.comparing((Listed it) -> it.run().started()).reversed())
             .toList();
+    List<Listed> page = all.stream().skip((visit.page() - 1L) * PAGE).limit(PAGE).toList();
     return new RunList(
-        all.stream().skip((visit.page() - 1L) * PAGE).limit(PAGE).toList(),
+        page,
+        results(page, visit.words()),
         all.size(),
         all.size() > visit.page() * PAGE,
         found.cut(),
         Charts.outcomes(
             all.stream().map(Listed::run).toList(), id -> titles.of(id, visit.words().language())));
+  }
+
+  /** Every word stands in its title, runbook, object, target, requester or id. */
+  private static boolean matches(Listed run, String words) {
+    String text =
+        folded(
+            String.join(
+                " ",
+                run.title(),
+                run.subject(),
+                run.run().id(),
+                run.run().target(),
+                run.run().requester(),
+                run.incident().orElse("")));
+    return Stream.of(folded(words).split("\\s+", -1)).allMatch(text::contains);
+  }
+
+  private static String folded(String text) {
+    return Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+  }
+
+  private Map<String, String> results(List<Listed> page, PageWords words) {
+    List<RunSummary> over =
+        page.stream().map(Listed::run).filter(run -> run.ended().isPresent()).toList();
+    return views.of(over, PATIENCE).values().stream()
+        .collect(
+            Collectors.toMap(
+                RunView::id,
+                run ->
+                    FindingCard.of(run, words.language())
+                        .filter(card -> card.named() && run.changes().isEmpty())
+                        .map(FindingCard::causeInOneLine)
+                        .orElseGet(() -> ShortText.of(words.said(run.result()), 200))));
   }
 
   private List<Input> filters(Visit visit, Instant from, Instant lastDay) {
@@ -209,6 +259,7 @@ final class HistoryRoutes {
                 .holding(LocalDate.ofInstant(lastDay, words.zone()).toString()));
     Stream<Input> others =
         Stream.of(
+                Input.line("q", words.text("history.words")),
                 Input.select(
                     "target",
                     words.text("target"),

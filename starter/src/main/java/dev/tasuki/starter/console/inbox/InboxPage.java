@@ -12,7 +12,13 @@ import java.util.Optional;
  * @param cut whether more runs wait than Temporal was asked for
  */
 public record InboxPage(
-    boolean others, List<Item> items, int forYou, int forOthers, boolean more, boolean cut) {
+    Troubles troubles,
+    boolean others,
+    List<Item> items,
+    int forYou,
+    int forOthers,
+    boolean more,
+    boolean cut) {
   /**
    * A run that waits.
    *

@@ -19,8 +19,12 @@ import dev.tasuki.starter.run.Runs;
 import dev.tasuki.values.message.ShortText;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Consumes;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.util.Comparator;
@@ -44,13 +48,19 @@ final class InboxRoutes {
   private final Allowances allowances;
   private final RunOccasions occasions;
   private final RunbookTitles titles;
+  private final TroubleReads troubles;
+  private final FixClicks fixes;
 
   InboxRoutes(
       Visits visits,
       WaitingRuns waiting,
       Allowances allowances,
       RunOccasions occasions,
-      RunbookTitles titles) {
+      RunbookTitles titles,
+      TroubleReads troubles,
+      FixClicks fixes) {
+    this.troubles = troubles;
+    this.fixes = fixes;
     this.visits = visits;
     this.waiting = waiting;
     this.allowances = allowances;
@@ -61,6 +71,12 @@ final class InboxRoutes {
   @Get
   HttpResponse<?> show(HttpRequest<?> request) {
     return visits.show(request, this::page);
+  }
+
+  @Post
+  @Consumes(MediaType.ALL)
+  HttpResponse<?> fix(HttpRequest<?> request, @Body byte[] body) {
+    return visits.act(request, body, fixes::answer, this::page);
   }
 
   private PageReply page(Visit visit) {
@@ -99,6 +115,7 @@ final class InboxRoutes {
     return new PageReply.Screen(
         "inbox",
         new InboxPage(
+            troubles.of(visit.person(), visit.words()),
             others,
             items,
             yours.getOrDefault(true, List.of()).size() - (others ? 0 : gone),
@@ -145,7 +162,15 @@ final class InboxRoutes {
             .map(it -> item(row, known, "form", visit.words().said(it.promptText()), runbook, ""));
     Stream<InboxPage.Item> held =
         view.held().stream()
-            .map(it -> item(row, known, "held", StepRow.title(view, it.path()), runbook, ""));
+            .map(
+                it ->
+                    item(
+                        row,
+                        known,
+                        "held",
+                        StepRow.title(view, it.path(), visit.words().language()),
+                        runbook,
+                        ""));
     return Stream.of(held, approvals, forms)
         .flatMap(items -> items)
         .min(Comparator.comparing(it -> it.kind().equals("other-approver")))

@@ -1,14 +1,16 @@
 package dev.tasuki.starter.console.run;
 
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.WebUi;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.policy.Allowances;
-import dev.tasuki.record.Mode;
+import dev.tasuki.runs.finding.FindingCard;
+import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.finding.SeriesChart;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.runs.view.ReviewView;
-import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PagePaths;
@@ -16,9 +18,12 @@ import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
+import dev.tasuki.starter.console.inbox.FixClicks;
+import dev.tasuki.starter.console.inbox.Troubles;
 import dev.tasuki.starter.console.inbox.WaitingRuns;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.library.RunbookTitles;
+import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.workflows.review.ReviewWorkflow;
@@ -32,7 +37,6 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -50,6 +54,8 @@ final class RunPageRoutes {
   private final RunOrders orders;
   private final WaitingRuns inbox;
   private final RunbookTitles titles;
+  private final FixClicks fixes;
+  private final Switching switching;
 
   RunPageRoutes(
       TasukiConfiguration configuration,
@@ -60,7 +66,11 @@ final class RunPageRoutes {
       Allowances allowances,
       RunOrders orders,
       WaitingRuns inbox,
-      RunbookTitles titles) {
+      RunbookTitles titles,
+      FixClicks fixes,
+      Switching switching) {
+    this.fixes = fixes;
+    this.switching = switching;
     this.configuration = configuration;
     this.visits = visits;
     this.runs = runs;
@@ -84,6 +94,9 @@ final class RunPageRoutes {
         request,
         body,
         visit -> {
+          if (visit.form().order().equals("fix")) {
+            return fixes.answer(visit);
+          }
           String run = runs.find(visit.person(), id);
           Answer answer = orders.send(visit.person(), run, visit.form());
           inbox.changed(run);
@@ -112,8 +125,27 @@ final class RunPageRoutes {
                 .map(it -> new RunScreen.Asked<>(it, it.value().map(forms::of).orElse(List.of()))),
             forms.controls(),
             next(visit, run),
-            StepRow.of(run, visit.words().now()),
-            configuration.journal().isPresent()));
+            StepRow.of(run, visit.words().now(), visit.words().language()),
+            configuration.journal().isPresent(),
+            FindingCard.of(run, visit.words().language()),
+            SeriesChart.of(run, visit.words().language()),
+            pauses(visit, run)));
+  }
+
+  /** The worker enforces a pause in any case, so the page does without one that cannot be read. */
+  private List<Pause> pauses(Visit visit, RunView run) {
+    if (run.questions().isEmpty()) {
+      return List.of();
+    }
+    return Reading.of(visit.words(), () -> switching.shown().paused())
+        .value()
+        .orElse(List.of())
+        .stream()
+        .filter(
+            it ->
+                it.scope() == SwitchScope.EVERYTHING
+                    || (it.scope() == SwitchScope.TARGET && it.name().equals(run.target().name())))
+        .toList();
   }
 
   /** Only a run that has broken the glass, or has changed something unapproved, can have one. */
@@ -128,20 +160,13 @@ final class RunPageRoutes {
   }
 
   private List<RunScreen.Next> next(Visit visit, RunView run) {
-    List<RunScreen.Next> next = new ArrayList<>();
-    String from = "?from=" + WebUi.encoded(run.id());
-    if (run.mode() != Mode.EXECUTE && run.state() == RunState.DONE) {
-      next.add(
-          new RunScreen.Next(
-              visit.words().text("next.execute"), PagePaths.runbook(run.runbook()) + from));
-    }
-    for (int at = 0; at < run.proposals().size(); at++) {
-      String runbook = run.proposals().get(at).runbook();
-      next.add(
-          new RunScreen.Next(
-              titles.of(runbook, visit.words().language()),
-              PagePaths.runbook(runbook) + from + "&proposal=" + at));
-    }
-    return next;
+    return FixOffer.of(run).stream()
+        .map(
+            offer ->
+                new RunScreen.Next(
+                    Troubles.fixForm(
+                        run.id(), offer.titled(id -> titles.of(id, visit.words().language()))),
+                    PagePaths.offer(offer.runbook(), run.id(), offer.number())))
+        .toList();
   }
 }

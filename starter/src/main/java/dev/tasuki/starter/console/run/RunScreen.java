@@ -1,6 +1,9 @@
 package dev.tasuki.starter.console.run;
 
 import dev.tasuki.journal.chain.SignedHead;
+import dev.tasuki.runs.finding.FindingCard;
+import dev.tasuki.runs.finding.SeriesChart;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.console.Reading;
@@ -18,6 +21,7 @@ import java.util.stream.Stream;
  * @param controls what the reader may do to the run as a whole
  * @param review of a gate that was passed without its approvals
  * @param evidence whether there is a journal to make it from
+ * @param pauses that would keep an approved change from being made
  */
 public record RunScreen(
     RunView run,
@@ -30,27 +34,45 @@ public record RunScreen(
     List<ActionForm> controls,
     List<Next> next,
     List<StepRow> steps,
-    boolean evidence) {
+    boolean evidence,
+    Optional<FindingCard> card,
+    List<SeriesChart> charts,
+    List<Pause> pauses) {
 
   /** Something that the run waits for, and what the reader may do about it. */
   public record Asked<T>(T what, List<ActionForm> actions) {}
 
-  /** A start that follows from this run. */
-  public record Next(String label, String address) {}
+  /**
+   * A start that follows from this run.
+   *
+   * @param address of its form, where its parameters can be changed
+   */
+  public record Next(ActionForm start, String address) {}
 
   /** The outermost run, if a step of another has started this one. */
   public Optional<String> parent() {
     return Optional.of(SignedHead.rootOf(run.id())).filter(root -> !root.equals(run.id()));
   }
 
-  /** What is wrong, without the held steps, which have cards of their own. */
+  /**
+   * What is wrong, without the held steps, the card's alert and the result, which stand elsewhere.
+   */
   public Text finding() {
-    List<String> holds = run.held().stream().map(it -> it.path() + ": " + it.why()).toList();
-    if (holds.isEmpty()) {
-      return run.wrongText();
-    }
-    List<Text> parts = holds.contains(run.wrong()) ? List.of() : run.wrongText().parts();
-    return Text.join(" · ", parts.stream().filter(it -> !holds.contains(it.english())).toList());
+    List<String> elsewhere =
+        Stream.of(
+                run.held().stream().map(it -> it.path() + ": " + it.why()),
+                card.map(FindingCard::alert).stream(),
+                Stream.of(run.result().english()).filter(_ -> run.state().ended()))
+            .flatMap(texts -> texts)
+            .toList();
+    List<Text> parts = elsewhere.contains(run.wrong()) ? List.of() : run.wrongText().parts();
+    return Text.join(
+        " · ", parts.stream().filter(it -> !elsewhere.contains(it.english())).toList());
+  }
+
+  /** Whether it has ended with a message that its card does not show. */
+  public boolean hasResult() {
+    return run.state().ended() && (card.isEmpty() || !FindingCard.tellsResult(run));
   }
 
   /** What a member or another system gave as the reason, unless the finding says the same. */

@@ -1,7 +1,10 @@
 package dev.tasuki.starter.console.status;
 
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.api.ReadinessReport;
+import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.protocol.api.SwitchesAnswer;
+import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.SwitchScope;
@@ -9,6 +12,7 @@ import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.lock.RunLocks;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The status page. Each part is read by itself.
@@ -20,7 +24,15 @@ public record StatusPage(
     Reading<List<Breaker>> breakers,
     Reading<RunLocks.Page> locks,
     Reading<Optional<ReadinessReport>> readiness,
+    Reading<List<OnCallView>> onCall,
+    Reading<List<ScheduleSummary>> schedules,
     StatusForms forms) {
+
+  public boolean lacksWorker() {
+    return Stream.of(switches, breakers, locks)
+        .flatMap(part -> part.failure().stream())
+        .anyMatch(failure -> failure.code().equals(RunbookError.NO_WORKER.id()));
+  }
 
   public Optional<Pause> everythingPaused() {
     return switches.value().stream()

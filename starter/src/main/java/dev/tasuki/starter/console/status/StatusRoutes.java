@@ -22,11 +22,13 @@ import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.lock.RunLocks;
+import dev.tasuki.starter.oncall.OnCallShifts;
 import dev.tasuki.starter.pause.Freezing;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.readiness.NightlyChecks;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.RunViewers;
+import dev.tasuki.starter.schedule.Schedules;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
@@ -57,6 +59,8 @@ final class StatusRoutes {
   private final RunViewers viewers;
   private final Allowances allowances;
   private final ConfiguredTargets targets;
+  private final OnCallShifts shifts;
+  private final Schedules schedules;
 
   StatusRoutes(
       Visits visits,
@@ -67,7 +71,11 @@ final class StatusRoutes {
       NightlyChecks nights,
       RunViewers viewers,
       Allowances allowances,
-      ConfiguredTargets targets) {
+      ConfiguredTargets targets,
+      OnCallShifts shifts,
+      Schedules schedules) {
+    this.shifts = shifts;
+    this.schedules = schedules;
     this.visits = visits;
     this.switching = switching;
     this.freezing = freezing;
@@ -90,20 +98,30 @@ final class StatusRoutes {
     return visits.act(request, body, visit -> visit.back(order(visit)), this::page);
   }
 
-  /** All at once: without a worker each part waits, and the kill switch must not wait for four. */
+  /** All at once: without a worker each part waits, and the kill switch must not wait for all. */
   private PageReply page(Visit visit) {
     Person person = visit.person();
     var switches = read(visit, () -> viewers.switches(person, switching.shown()));
     var open = read(visit, () -> viewers.breakers(person, breakers.list()));
     var held = read(visit, () -> locks(visit));
     var night = read(visit, () -> lastNight(person));
+    var onCall = read(visit, () -> shifts.all(person));
+    var scheduled = read(visit, () -> schedules.list(person));
     StatusForms forms =
         new StatusForms(
             visit,
             allowances.mayAnything(person, Verb.EXECUTE, Optional.empty()),
             targets.all().stream().map(Target::name).toList());
     return new PageReply.Screen(
-        "status", new StatusPage(switches.join(), open.join(), held.join(), night.join(), forms));
+        "status",
+        new StatusPage(
+            switches.join(),
+            open.join(),
+            held.join(),
+            night.join(),
+            onCall.join(),
+            scheduled.join(),
+            forms));
   }
 
   private static <T> CompletableFuture<Reading<T>> read(Visit visit, Supplier<T> part) {

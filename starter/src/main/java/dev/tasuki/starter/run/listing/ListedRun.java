@@ -68,6 +68,11 @@ public record ListedRun(WorkflowExecutionMetadata run) {
     return memo(RunMemo.INCIDENT);
   }
 
+  /** What it is about; empty for a run of an earlier release. */
+  public String subject() {
+    return memo(RunMemo.SUBJECT).orElse("");
+  }
+
   /** The diagnosis whose fix it is. */
   public Optional<String> fixOf() {
     return memo(RunMemo.FIX_OF);
@@ -89,7 +94,7 @@ public record ListedRun(WorkflowExecutionMetadata run) {
   }
 
   /** The temporary measure that the run is there to end. */
-  Optional<String> temporary() {
+  public Optional<String> temporary() {
     return memo(RunMemo.TEMPORARY);
   }
 

@@ -12,7 +12,9 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.IncidentWorkflow;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What Temporal keeps beside a run without being able to search by it: all that a listing shows,
@@ -59,6 +61,11 @@ public final class RunMemo {
   /** The incident that the run tells how it goes. */
   public static final String INCIDENT = "incident";
 
+  /**
+   * What the run is about: the values of its required parameters, and of some that name an object.
+   */
+  public static final String SUBJECT = "subject";
+
   /** The id of the diagnosis whose fix the run is. */
   public static final String FIX_OF = "fixOf";
 
@@ -75,6 +82,7 @@ public final class RunMemo {
   public static final String OWNER = "owner";
 
   private static final int MEASURE_CHARACTERS = 300;
+  private static final int LONGEST_NAME = 120;
 
   private RunMemo() {}
 
@@ -93,6 +101,9 @@ public final class RunMemo {
     memo.putAll(IncidentWorkflow.memoOf(start.occasion().flatMap(Occasion::restrictedTo)));
     start.origin().ifPresent(origin -> memo.put(FIX_OF, origin.diagnosis()));
     start.occasion().flatMap(Occasion::triage).ifPresent(triage -> memo.put(TRIAGE, triage.run()));
+    Optional.of(subject(runbook, start))
+        .filter(it -> !it.isEmpty())
+        .ifPresent(it -> memo.put(SUBJECT, it));
     start.bundle().ifPresent(bundle -> memo.put(BUNDLE, bundle));
     start
         .alert()
@@ -108,6 +119,23 @@ public final class RunMemo {
       memo.put(OWNER, start.target().owner().isEmpty() ? runbook.owner() : start.target().owner());
     }
     return memo;
+  }
+
+  private static String subject(RunbookDefinition runbook, StartRecord start) {
+    return Text.literal(
+            runbook.parameters().stream()
+                .filter(one -> one.required() || one.name().equals("workload"))
+                .map(
+                    one ->
+                        start.parameters().get(one.name()) instanceof String value
+                                && value.length() <= LONGEST_NAME
+                            ? value
+                            : "")
+                .filter(value -> !value.isEmpty())
+                .limit(3)
+                .collect(Collectors.joining(" ")))
+        .oneLine()
+        .english();
   }
 
   /** Empty for a run that has no temporary measure to end. */

@@ -1,0 +1,70 @@
+package dev.tasuki.starter.failure;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.run.TemporalRuns;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The views of runs in a list. Those of runs that are over are kept, since reading one replays its
+ * history.
+ */
+@Singleton
+public final class ListedViews {
+  private static final Logger LOG = LoggerFactory.getLogger(ListedViews.class);
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final int AT_ONCE = 4;
+
+  private final TemporalRuns temporal;
+  private final Cache<List<Object>, RunView> ended =
+      CacheBuilder.newBuilder().maximumSize(200).build();
+
+  ListedViews(TemporalRuns temporal) {
+    this.temporal = temporal;
+  }
+
+  /**
+   * By id, without those that cannot be read, or whose turn does not come within {@code patience}.
+   */
+  public Map<String, RunView> of(List<RunSummary> runs, Duration patience) {
+    long deadline = System.nanoTime() + patience.toNanos();
+    return runs.stream()
+        .gather(
+            Gatherers.mapConcurrent(
+                AT_ONCE,
+                run ->
+                    Optional.ofNullable(ended.getIfPresent(key(run)))
+                        .or(() -> System.nanoTime() - deadline < 0 ? read(run) : Optional.empty())))
+        .flatMap(Optional::stream)
+        .collect(Collectors.toMap(RunView::id, view -> view, (first, _) -> first));
+  }
+
+  private Optional<RunView> read(RunSummary run) {
+    try {
+      RunView view = temporal.within(PATIENCE, () -> temporal.view(run.id()));
+      if (view.state().ended()) {
+        ended.put(key(run), view);
+      }
+      return Optional.of(view);
+    } catch (RunbookException e) {
+      LOG.debug("a run is listed without its finding: {}", e.error().id());
+      return Optional.empty();
+    }
+  }
+
+  /** An id may be used again once Temporal has forgotten its run. */
+  private static List<Object> key(RunSummary run) {
+    return List.of(run.id(), run.started());
+  }
+}

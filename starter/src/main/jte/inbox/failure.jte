@@ -1,0 +1,30 @@
+@import dev.tasuki.protocol.api.OpenFailure
+@import dev.tasuki.starter.console.PagePaths
+@import dev.tasuki.starter.console.Visit
+@import dev.tasuki.starter.console.inbox.Troubles
+@param Visit visit
+@param OpenFailure failure
+!{var words = visit.words(); var run = failure.run();}
+<article class="failure bad">
+  <p class="muted facts">
+    <span><strong>${run.target()}</strong> (${failure.environment()})</span>
+    @if(!failure.alerts().isEmpty())<span>${String.join(", ", failure.alerts())}</span>@endif
+    <span>${words.text("failure.began")} @template.parts.time(words = words, at = failure.since(), ago = true)</span>
+  </p>
+  <h3><a class="title" href="${PagePaths.run(run.id())}">${failure.object().isEmpty() ? failure.title() : failure.object()}</a></h3>
+  @if(!failure.harm().isEmpty())<p class="harm">${words.withLocalTimes(failure.harm())}</p>@endif
+  @if(!failure.cause().isEmpty())
+    <p class="clamped">${words.withLocalTimes(failure.cause())}</p>
+  @elseif(run.ended().isEmpty())
+    <p class="muted">${words.text("failure.open." + (run.mode().equals("execute") ? "fixing" : "looking"))}</p>
+  @endif
+  <div class="actions">
+    @for(var offer : failure.fixes())
+      @template.parts.form(visit = visit, form = Troubles.fixForm(run.id(), offer))
+    @endfor
+    @for(var fix : failure.fixRun().stream().toList())
+      <a class="button ${fix.ended().isEmpty() ? "primary" : ""}" href="${PagePaths.run(fix.id())}">${words.text(fix.ended().isEmpty() ? "failure.fix.open" : "failure.fix.last", words.state(fix.shownState()))}</a>
+    @endfor
+    <a class="button" href="${PagePaths.run(run.id())}">${words.text(run.mode().equals("execute") ? "failure.run" : "failure.finding")}</a>
+  </div>
+</article>

@@ -1,0 +1,243 @@
+package dev.tasuki.starter.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.protocol.api.OpenFailure;
+import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.finding.RunFinding;
+import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class FailureRowsTest {
+  private static final Instant NOON = Instant.parse("2026-11-22T12:00:00Z");
+  private static final String CRASH =
+      "{'causes': [{'kind': 'crash', 'namespace': 'shop', 'object': '%s', 'pod': '', 'container': '', 'summary': {'en': 'It crashes.', 'ja': ''},"
+          + " 'evidence': [], 'fix': {'en': '', 'ja': ''}, 'before': '', 'after': ''}], 'texts': [], 'route': [], 'changes': [], 'series': [], 'leads': [], 'unchecked': []}";
+
+  private final List<FailureRows.Listed> all = new ArrayList<>();
+  private final Map<String, RunView> views = new HashMap<>();
+  private final Map<String, Instant> resolved = new HashMap<>();
+  private final Set<String> active = new HashSet<>();
+
+  /** Each run begins a minute after the one before, and takes a second. */
+  private RunSummary next(Mode mode, RunState state, Optional<Boolean> verified) {
+    Instant started = NOON.plusSeconds(60L * all.size());
+    return new RunSummary(
+        "workload-diagnose:prod-a:" + all.size(),
+        "workload-diagnose",
+        "prod-a",
+        state.word(),
+        mode.word(),
+        "alert:main",
+        started,
+        Optional.of(started.plusSeconds(1)).filter(_ -> state.ended()),
+        "",
+        Optional.empty(),
+        Optional.empty(),
+        verified);
+  }
+
+  /** An empty alert stands for the triage of an incident, and an empty object for no cause. */
+  private String diagnosis(String alert, RunState state, String object) {
+    RunSummary run = next(Mode.DIAGNOSE, state, Optional.empty());
+    all.add(
+        new FailureRows.Listed(
+            run,
+            "production",
+            "shop",
+            run.started(),
+            Optional.of(alert).filter(it -> !it.isEmpty()),
+            Optional.of("INC-1").filter(_ -> alert.isEmpty()),
+            Optional.empty()));
+    RunView view =
+        new RunView(
+            run.id(),
+            "first",
+            run.runbook(),
+            "",
+            "",
+            Target.none(),
+            new Person(run.requester(), List.of()),
+            Mode.DIAGNOSE,
+            "",
+            new TreeMap<>(),
+            Optional.of(new AlertOrigin("main", alert, alert, "", "", run.started()))
+                .filter(_ -> !alert.isEmpty()),
+            run.started(),
+            run.ended(),
+            state,
+            "",
+            List.of(),
+            "Looked.",
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            new TreeMap<>(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Text.EMPTY,
+            Text.EMPTY,
+            List.of());
+    views.put(
+        run.id(),
+        object.isEmpty()
+            ? view
+            : view.withFinding(
+                Optional.of(
+                    Json.read(CRASH.formatted(object).replace('\'', '"'), RunFinding.class))));
+    return run.id();
+  }
+
+  private void fix(String diagnosis, RunState state, Optional<Boolean> verified) {
+    RunSummary run = next(Mode.EXECUTE, state, verified);
+    all.add(
+        new FailureRows.Listed(
+            run,
+            "production",
+            "shop",
+            run.started(),
+            Optional.of("Crash"),
+            Optional.empty(),
+            Optional.of(diagnosis)));
+  }
+
+  private List<OpenFailure> rows() {
+    return new FailureRows(all, views, Locale.ENGLISH, id -> "Title of " + id)
+        .of(FailureRows.open(all, resolved, active::contains));
+  }
+
+  @Test
+  void alertsWithOneCauseAreOneRowWithTheFixThatOneOfThemHas() {
+    String fixable = diagnosis("Crash", RunState.DONE, "Deployment/api");
+    diagnosis("Errors", RunState.HANDED_OVER, "Deployment/api");
+    diagnosis("Other", RunState.DONE, "Deployment/web");
+
+    assertThat(rows())
+        .extracting(OpenFailure::object)
+        .containsExactly("shop/Deployment/web", "shop/Deployment/api");
+    OpenFailure row = rows().getLast();
+    assertThat(row.alerts()).containsExactly("Errors", "Crash");
+    assertThat(row.since()).isEqualTo(NOON);
+    assertThat(row.run().id()).isEqualTo(fixable);
+    assertThat(row.fixes())
+        .extracting(FixOffer::title)
+        .containsExactly(Optional.of("Title of workload-diagnose"));
+  }
+
+  @Test
+  void theEndOfAnAlertRemovesItsRowButNotThatOfItsNextEpisode() {
+    diagnosis("Crash", RunState.DONE, "Deployment/api");
+    resolved.put("Crash", NOON.plusSeconds(30));
+    assertThat(rows()).isEmpty();
+
+    diagnosis("Crash", RunState.DONE, "Deployment/api");
+    assertThat(rows()).hasSize(1);
+  }
+
+  @Test
+  void onlyAFixThatHasWorkedRemovesTheRow() {
+    String found = diagnosis("Crash", RunState.DONE, "Deployment/api");
+    fix(found, RunState.DONE, Optional.of(false));
+    assertThat(rows()).singleElement().satisfies(row -> assertThat(row.fixes()).hasSize(1));
+
+    fix(found, RunState.WAITING, Optional.empty());
+    assertThat(rows()).singleElement().satisfies(row -> assertThat(row.fixes()).isEmpty());
+
+    fix(found, RunState.DONE, Optional.of(true));
+    assertThat(rows()).isEmpty();
+
+    diagnosis("Again", RunState.DONE, "Deployment/api");
+    assertThat(rows()).hasSize(1);
+  }
+
+  @Test
+  void anAlertWithoutACauseOrAReadableRunIsListedAndOneWithoutAFaultIsNot() {
+    diagnosis("Quiet", RunState.NO_ACTION, "");
+    diagnosis("Odd", RunState.HANDED_OVER, "");
+    views.remove(diagnosis("Unread", RunState.DONE, ""));
+
+    assertThat(rows()).extracting(OpenFailure::cause).containsExactly("", "Looked.");
+  }
+
+  @Test
+  void whatATriageHasFoundIsListedWhileItsIncidentGoesOn() {
+    diagnosis("", RunState.DONE, "Deployment/api");
+    diagnosis("", RunState.HANDED_OVER, "");
+    assertThat(rows()).isEmpty();
+
+    active.add("INC-1");
+    assertThat(rows()).extracting(OpenFailure::object).containsExactly("shop/Deployment/api");
+  }
+
+  private static boolean asksFirst(String risk, boolean gated, List<String> unasked) {
+    PlanAnswer.Question gate =
+        new PlanAnswer.Question(
+            "go",
+            "Go?",
+            "disruptive",
+            "prod-a",
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty());
+    PlanAnswer.Change change =
+        new PlanAnswer.Change(
+            "drain",
+            "",
+            "kubernetes.drain-node",
+            risk,
+            Optional.of("Go?").filter(_ -> gated),
+            "",
+            Text.EMPTY,
+            List.of());
+    return FixStarts.asksFirst(
+        new PlanAnswer(
+            "r",
+            "",
+            "",
+            Target.none(),
+            new TreeMap<>(),
+            List.of(change),
+            List.of(),
+            List.of(gate),
+            List.of(),
+            List.of()),
+        unasked);
+  }
+
+  @Test
+  void oneClickNeverStartsWhatWouldDisruptBeforeItAsks() {
+    assertThat(asksFirst("disruptive", true, List.of())).isTrue();
+    assertThat(asksFirst("reversible", false, List.of())).isTrue();
+    assertThat(asksFirst("disruptive", false, List.of())).isFalse();
+    assertThat(asksFirst("disruptive", true, List.of("kubernetes.drain-node"))).isFalse();
+  }
+}
