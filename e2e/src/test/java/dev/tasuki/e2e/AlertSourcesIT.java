@@ -172,13 +172,13 @@ final class AlertSourcesIT {
             slack.messages().stream()
                 .filter(
                     message ->
-                        Stream.of(looked, RunButtons.EXECUTE)
+                        Stream.of(looked, RunButtons.FIX)
                             .allMatch(Json.write(message.blocks())::contains))
                 .findFirst();
     assertThat(Await.until(PATIENCE, () -> offer.get().isPresent())).isTrue();
 
     slack.waitLonger();
-    slack.clickAs(hanako.slackUser(), offer.get().orElseThrow().ts(), RunButtons.EXECUTE);
+    slack.clickAs(hanako.slackUser(), offer.get().orElseThrow().ts(), RunButtons.FIX);
     assertThat(
             Await.until(
                 PATIENCE,

@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.values.message.ResourceText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -77,7 +78,10 @@ final class SharedSandbox implements ParameterResolver, AfterEachCallback {
       Sandbox sandbox = Sandbox.prepare(SandboxOptions.quiet(home(), folder).withNodes(NODES));
       try {
         Files.writeString(sandbox.configuration(), NO_STORM, StandardOpenOption.APPEND);
-        OwnRunbook.install("by-hand", sandbox.folder(), sandbox);
+        Path runbooks = OwnRunbook.install("by-hand", sandbox.folder(), sandbox);
+        Files.writeString(
+            runbooks.resolve("node-report.yaml"),
+            ResourceText.of(OwnRunbook.class, "node-report.yaml"));
         sandbox.slack().fake().waitLonger();
         sandbox.startApplications();
         return sandbox;

@@ -2,19 +2,28 @@ package dev.tasuki.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.DemoPerson;
+import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.sandbox.slack.Gestures;
 import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -76,6 +85,102 @@ final class SlackRunsIT {
     taro.fill("changes", "undo").fill("reason", "it hangs").submit();
     assertThat(recovery.awaitEnd(run).state()).isEqualTo(RunState.ABORTED);
     assertThat(recovery.schedulable()).isTrue();
+  }
+
+  @Test
+  void whoOpensTheFixOfAnAlertApprovesItWithASecondClickOnlyIfThePolicySaysSo(Sandbox sandbox)
+      throws Exception {
+    SeenInSlack seen = new SeenInSlack(sandbox);
+    Gestures hanako = seen.as(DemoPerson.HANAKO);
+
+    ChannelMessage first = finding(sandbox, Recovery.ofSomeNode(sandbox).node());
+    hanako.click(first, RunButtons.FIX);
+    String own = hanako.awaitTold("node-report:").text().split("`", -1)[1];
+    seen.click(hanako, own, ApprovalReference.APPROVE);
+    hanako.awaitTold("TSK313");
+    assertThat(seen.watch().awaitQuestion(own).answers()).isEmpty();
+    Gestures taro = seen.as(DemoPerson.TARO);
+    taro.click(first, RunButtons.FIX);
+    assertThat(taro.awaitWindow(ApprovalReference.APPROVE).json().toString())
+        .contains(own, "opened by hanako");
+    taro.clickInWindow(ApprovalReference.APPROVE, own);
+    assertThat(seen.watch().awaitEnd(own).state()).isEqualTo(RunState.DONE);
+
+    String usual = Files.readString(sandbox.configuration());
+    try {
+      reload(sandbox, usual.replace("\npolicy:\n", "\npolicy:\n  alert-is-requester: true\n"));
+      String node = Recovery.ofSomeNode(sandbox).node();
+      ChannelMessage finding = finding(sandbox, node);
+      assertThat(Await.until(SOON, () -> homeOf(hanako).contains("Report " + node))).isTrue();
+
+      hanako.click(finding, RunButtons.FIX);
+      ChannelMessage asked = seen.message("node-report:", "Approval needed · Report " + node);
+      JsonNode request = Json.mapper().valueToTree(asked.blocks());
+      assertThat(request.toString())
+          .containsSubsequence(
+              "ShopMachineStuck",
+              "A mount blocks " + node,
+              "prod-a",
+              "disruptive",
+              ApprovalReference.APPROVE,
+              "opened by hanako");
+      assertThat(request.findValues("confirm")).isEmpty();
+      hanako.click(asked, ApprovalReference.APPROVE);
+
+      String fix =
+          ApprovalReference.parse(request.findValuesAsText("value").getFirst())
+              .orElseThrow()
+              .workflowId();
+      RunView end = seen.watch().awaitEnd(fix);
+      assertThat(end.state()).isEqualTo(RunState.DONE);
+      assertThat(end.changes()).flatMap(RunView.Change::approvedBy).containsExactly("hanako");
+    } finally {
+      reload(sandbox, usual);
+    }
+  }
+
+  /** Sends an alert; the message in which its diagnosis offers the fix. */
+  private static ChannelMessage finding(Sandbox sandbox, String node) {
+    String body =
+        SampleAlert.of(
+            "ShopMachineStuck",
+            sandbox.clusterName(),
+            node,
+            "firing",
+            Instant.now(),
+            new TreeMap<>());
+    String run = Recovery.runs(AlertPosts.answerTo(() -> sandbox.postAlert(body))).getFirst();
+    ChannelMessage message = new SeenInSlack(sandbox).message(run, RunButtons.FIX);
+    assertThat(message.blocks().toString()).contains("A mount blocks " + node, "Report " + node);
+    return message;
+  }
+
+  private static String homeOf(Gestures member) {
+    try {
+      member.command("");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while opening the home", e);
+    }
+    return member.awaitWindow("Waiting for you").json().toString();
+  }
+
+  private static void reload(Sandbox sandbox, String yaml) throws IOException {
+    Files.move(
+        Files.writeString(sandbox.folder().resolve("new.yml"), yaml),
+        sandbox.configuration(),
+        StandardCopyOption.ATOMIC_MOVE);
+    StarterApi starter = new StarterApi("http://127.0.0.1:" + sandbox.ports().starterManagement());
+    String inForce = "\"inForce\":\"" + Json.digestOfText(yaml);
+    assertThat(
+            Await.until(
+                SOON,
+                () ->
+                    starter
+                        .get("/health/ready", sandbox.person(DemoPerson.HANAKO))
+                        .body()
+                        .contains(inForce)))
+        .isTrue();
   }
 
   @Test

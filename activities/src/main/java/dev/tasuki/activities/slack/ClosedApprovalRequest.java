@@ -2,8 +2,6 @@ package dev.tasuki.activities.slack;
 
 import com.google.gson.Gson;
 import com.slack.api.model.Message;
-import com.slack.api.model.block.ActionsBlock;
-import com.slack.api.model.block.ContextBlock;
 import com.slack.api.model.block.HeaderBlock;
 import com.slack.api.model.block.LayoutBlock;
 import com.slack.api.model.block.SectionBlock;
@@ -15,7 +13,6 @@ import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
-import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
@@ -26,10 +23,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What remains of an approval request once it is closed: the decision, and what was shown. */
+/**
+ * What remains of an approval request once it is closed: what was asked, the decision and the
+ * target.
+ */
 final class ClosedApprovalRequest {
   private static final int LONGEST = 300;
-  private static final int MOST_BLOCKS = 49;
+
   private static final int MOST_ANSWERS = 5;
 
   private final Messages messages;
@@ -54,24 +54,16 @@ final class ClosedApprovalRequest {
           blocks.add(header(outcome, header));
           blocks.add(Block.Section.of(decision));
         }
-        // How many had approved, and how to answer.
-        case ActionsBlock _, ContextBlock _ -> {}
-        case SectionBlock section
-            when callsPeople(section) || DrillMark.BLOCK.equals(section.getBlockId()) -> {}
-        default -> blocks.add(Json.read(gson.toJson(block), SortedMap.class));
+        case SectionBlock section when ApprovalRequestMessage.TARGET.equals(section.getBlockId()) ->
+            blocks.add(Json.read(gson.toJson(block), SortedMap.class));
+        default -> {}
       }
     }
     if (blocks.isEmpty()) {
       blocks.add(Block.Section.of(decision));
     }
     String text = ShortText.of(SlackText.shown(decision), SlackMessage.LONGEST_TEXT);
-    return new SlackMessage(text, Json.write(blocks.stream().limit(MOST_BLOCKS).toList()));
-  }
-
-  private boolean callsPeople(SectionBlock section) {
-    return ApprovalRequestMessage.CALL.equals(section.getBlockId())
-        || (section.getText() != null
-            && postedEarlier("question.call", section.getText().getText()).isPresent());
+    return new SlackMessage(text, Json.write(blocks));
   }
 
   /** The approval request itself, behind what became of it. */

@@ -4,10 +4,13 @@ import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.record.Mode;
+import dev.tasuki.runs.finding.FindingCard;
+import dev.tasuki.runs.finding.FixOffer;
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.DrillMark;
+import dev.tasuki.slack.run.FindingLines;
 import dev.tasuki.slack.run.ReminderMessage;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.slack.run.Wait;
@@ -33,7 +36,7 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
    * Those of this announcement.
    *
    * @param known whether the chat has had a notice of the run; of others it hears the end only if
-   *     they changed something or failed
+   *     they changed something, failed or have a finding
    */
   List<WebhookNotice> of(Announcement announcement, boolean known) {
     RunView view = announcement.view();
@@ -63,10 +66,36 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
         view.mode() == Mode.EXECUTE
             && (!view.state().good()
                 || view.changes().stream().anyMatch(it -> Bookkeeping.changesSystem(it.action())));
-    if (view.state().ended() && (known || matters)) {
-      due.add(notice(announcement, "end", "ended", List.of(said(view.result()))));
+    if (view.state().ended() && (known || matters || hasFinding(view))) {
+      due.add(notice(announcement, "end", "ended", end(view)));
     }
     return due;
+  }
+
+  /** A diagnosis that no alert has started is news only if it names a cause. */
+  private boolean hasFinding(RunView view) {
+    return FindingCard.of(view, language)
+        .filter(card -> card.named() || view.alert().isPresent())
+        .isPresent();
+  }
+
+  private List<String> end(RunView view) {
+    Optional<FindingLines> finding = FindingLines.of(view, ofRuns());
+    List<String> lines = new ArrayList<>(plain(finding.map(FindingLines::brief).orElse(List.of())));
+    if (finding.isEmpty() || !FindingCard.tellsResult(view)) {
+      lines.addFirst(said(view.result()));
+    }
+    FixOffer.of(view)
+        .forEach(offer -> lines.add(text("offer", RunMessage.label(view, offer, ofRuns()))));
+    return lines;
+  }
+
+  private List<String> plain(List<FindingLines.Line> lines) {
+    return lines.stream().map(line -> LocalTimes.in(line.plain(), zone)).toList();
+  }
+
+  private Messages ofRuns() {
+    return Messages.of(RunMessage.class, language);
   }
 
   private List<String> approval(RunView view, RunView.Question question) {
@@ -74,7 +103,12 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
         question.steps().stream().flatMap(step -> step.effectTexts().stream()).toList();
     List<Text> chief = ApprovalRequestMessage.chiefEffects(question);
     List<Text> shown = effects.size() <= MOST_EFFECTS ? effects : chief;
-    List<String> lines = new ArrayList<>(List.of(question.ask(), said(view.wrongText())));
+    Optional<FindingLines> finding = FindingLines.of(view, ofRuns());
+    List<String> lines = new ArrayList<>(List.of(question.ask()));
+    if (finding.filter(FindingLines::tellWhatIsWrong).isEmpty()) {
+      lines.add(said(view.wrongText()));
+    }
+    finding.ifPresent(it -> lines.addAll(plain(it.aboveRequest())));
     shown.forEach(effect -> lines.add("• " + LocalTimes.in(effect, language, zone)));
     if (shown.size() < effects.size()) {
       lines.add(text("more", effects.size() - shown.size()));
@@ -91,7 +125,7 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
   private WebhookNotice notice(
       Announcement announcement, String key, String kind, List<String> lines) {
     RunView view = announcement.view();
-    String state = Messages.of(RunMessage.class, language).text("state." + view.shownState());
+    String state = RunMessage.state(view, ofRuns());
     return new WebhookNotice(
         announcement.run().firstRunId() + ":" + key,
         DrillMark.on(

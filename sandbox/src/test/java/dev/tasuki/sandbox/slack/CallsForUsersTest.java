@@ -171,7 +171,14 @@ class CallsForUsersTest {
       fixture.announce(after, known);
       String text = fixture.replies("Replace n1?").getFirst();
       assertThat(text)
-          .doesNotContain("Approval needed", "Please decide", "of 1 approved", "tasuki.approve");
+          .doesNotContain(
+              "Approval needed",
+              "Please decide",
+              "of 1 approved",
+              "tasuki.approve",
+              "If you approve",
+              "expires")
+          .contains("prod-a · production");
       return text;
     }
   }
@@ -258,7 +265,7 @@ class CallsForUsersTest {
           new ApprovalRequestMessage(
               Messages.of(RunMessage.class, Locale.ENGLISH), fixture.around());
       assertThat(Json.write(message.details(view, view.questions().getFirst())))
-          .contains("kubernetes.drain-node", "input0", "… and 3 more", "uncordon");
+          .contains("kubernetes.drain-node", "input0", "input10", "input9", "uncordon");
     }
   }
 
@@ -270,7 +277,16 @@ class CallsForUsersTest {
             "reboot",
             "aws.call",
             "disruptive",
-            new TreeMap<>(Map.of("DBInstanceIdentifier", "orders")),
+            new TreeMap<>(
+                Map.of(
+                    "service",
+                    "rds",
+                    "params",
+                    Map.of(
+                        "DBInstanceIdentifier",
+                        "orders",
+                        "routing",
+                        Map.of("weights", Map.of(), "zones", List.of("a".repeat(90), "b"))))),
             new TreeMap<>(),
             List.of(calls.english()),
             "none",
@@ -280,7 +296,10 @@ class CallsForUsersTest {
     try (SlackFixture fixture = new SlackFixture()) {
       fixture.announce(
           Views.asking(now, Views.question(now, "Reboot it?", List.of(step))), new TreeMap<>());
-      assertThat(Json.write(fixture.question().blocks())).contains("DBInstanceIdentifier `orders`");
+      assertThat(Json.write(fixture.question().blocks()))
+          .contains(
+              "DBInstanceIdentifier `orders`", "routing.weights (empty)", "routing.zones.2 `b`")
+          .doesNotContain("…", "service");
     }
   }
 

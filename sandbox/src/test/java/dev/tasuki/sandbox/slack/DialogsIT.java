@@ -9,6 +9,7 @@ import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.runs.signed.Triage;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.StartOffer;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.values.json.Json;
@@ -226,7 +227,7 @@ class DialogsIT {
         Views.replacing(Views.replacing(service.view, "execute", "diagnose"), "running", "done");
     fixture.announce(service.view, new TreeMap<>());
     for (int click = 1; click <= 2; click++) {
-      alice.click(fixture.slack.messages().getFirst(), RunButtons.EXECUTE);
+      alice.click(fixture.slack.messages().getFirst(), RunButtons.FIX);
       fixture.slack.submit(SlackFixture.ALICE, "prod-a");
       fixture.told(SlackFixture.ALICE, click);
     }
@@ -252,7 +253,7 @@ class DialogsIT {
         "triage", new Triage("incident-initial-response:prod-a:nflax2zrlz", List.of("PT5S")));
     service.view = Json.read(Json.write(view), RunView.class);
     fixture.announce(service.view, new TreeMap<>());
-    alice.click(fixture.slack.messages().getFirst(), RunButtons.EXECUTE);
+    alice.click(ofEarlierRelease(id), RunButtons.EXECUTE);
     fixture.slack.submit(SlackFixture.ALICE, "prod-a");
     fixture.told(SlackFixture.ALICE, 1);
     assertThat(service.starts.getFirst().parameters()).isEqualTo(Map.of("node", "n1"));
@@ -390,5 +391,19 @@ class DialogsIT {
     assertThat(fixture.service.starts)
         .singleElement()
         .satisfies(start -> assertThat(start.definition()).contains(Views.DIGEST));
+  }
+
+  /** The message of a diagnosis with the button that releases before the fix button posted. */
+  private ChannelMessage ofEarlierRelease(String run) {
+    Block buttons =
+        new Block.Actions("run:done", List.of(Block.Button.of("Execute…", "tasuki.execute", run)));
+    return new ChannelMessage(
+        fixture.slack.messages().getFirst().ts(),
+        Optional.empty(),
+        false,
+        "",
+        List.of(Json.tree(buttons)),
+        Optional.empty(),
+        0);
   }
 }

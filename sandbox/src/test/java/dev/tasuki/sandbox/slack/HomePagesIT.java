@@ -4,12 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.starter.slack.dialog.RunService.OpenRun;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -73,9 +80,69 @@ final class HomePagesIT {
         .contains("3 more runs were not checked: no worker answers.");
   }
 
+  @Test
+  void whatIsBrokenPausedAndTemporaryStandsBeforeTheListsAndAFixIsAButton() throws Exception {
+    service.view = Views.diagnosed(Instant.now(), RunState.DONE);
+    OpenFailure failure =
+        new OpenFailure(
+            summary("found"),
+            "Diagnose",
+            "production",
+            Instant.EPOCH,
+            List.of("ApiErrors"),
+            "shop/Deployment/api",
+            "35 % fail.",
+            "api crashes.",
+            FixOffer.of(service.view),
+            Optional.empty());
+    service.failures = () -> List.of(failure);
+    service.pauses =
+        List.of(
+            new Pause(SwitchScope.TARGET, "prod-b", "bob", "the sale", Instant.EPOCH, List.of()));
+    service.open =
+        List.of(
+            new OpenRun(
+                summary("bypass"), List.of("@dba"), Optional.of("The webhook is bypassed")));
+
+    alice.command("");
+
+    assertThat(alice.awaitWindow("Broken now: 1").json().toString())
+        .containsSubsequence(
+            "shop/Deployment/api",
+            "35 % fail.",
+            "api crashes.",
+            "Roll api back",
+            "Open incidents: 1",
+            "the sale",
+            "The webhook is bypassed",
+            "Waiting for you");
+    alice.clickInWindow(RunButtons.FIX, "found");
+    alice.awaitWindow("This is production");
+  }
+
+  @Test
+  void theHomeOpensThoughNoWorkerSaysWhatIsBroken() throws Exception {
+    Semaphore answers = new Semaphore(0);
+    service.failures =
+        () -> {
+          answers.acquireUninterruptibly();
+          return List.of();
+        };
+    try {
+      alice.command("");
+
+      assertThat(alice.awaitWindow("Waiting for you").json().toString())
+          .contains("What is broken now could not be read")
+          .doesNotContain("Broken now: 0");
+    } finally {
+      answers.release();
+    }
+  }
+
   private static List<OpenRun> runs(String name, int count, String... asked) {
     return IntStream.rangeClosed(1, count)
-        .mapToObj(number -> new OpenRun(summary(name + "-" + number), List.of(asked)))
+        .mapToObj(
+            number -> new OpenRun(summary(name + "-" + number), List.of(asked), Optional.empty()))
         .toList();
   }
 

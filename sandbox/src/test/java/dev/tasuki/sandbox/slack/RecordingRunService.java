@@ -7,6 +7,7 @@ import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.Links;
+import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.StartAnswer;
@@ -17,9 +18,13 @@ import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.failure.FixStarts;
+import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.slack.dialog.RunService;
 import dev.tasuki.values.message.Text;
@@ -27,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -51,6 +57,8 @@ final class RecordingRunService implements RunService {
   final List<Record> orders = new CopyOnWriteArrayList<>();
   volatile RunView view = Views.running(Instant.EPOCH, "node n1 is ill");
   volatile List<OpenRun> open = List.of();
+  volatile Supplier<List<OpenFailure>> failures = List::of;
+  volatile List<Pause> pauses = List.of();
   final List<String> shown = new CopyOnWriteArrayList<>();
   volatile Runnable beforePage = () -> {};
   final List<DecisionRequest> counted = new ArrayList<>();
@@ -78,7 +86,8 @@ final class RecordingRunService implements RunService {
                 "disruptive",
                 Optional.empty(),
                 "none",
-                Text.EMPTY)),
+                Text.EMPTY,
+                List.of())),
         List.of(),
         List.of(),
         List.of(),
@@ -104,6 +113,35 @@ final class RecordingRunService implements RunService {
     shown.add(run);
     return new RunPage(
         run.equals(QUEUED) ? view.withLocks(List.of(LOCK)) : view, new Links("t", "a"), List.of());
+  }
+
+  @Override
+  public FixStarts.FixStart fix(Person person, String run, int number) {
+    FixOffer offer = FixOffer.of(view).get(number);
+    return new FixStarts.FixStart(
+        new StartRequest(
+            offer.runbook(),
+            Optional.of(view.target().name()),
+            offer.parameters(),
+            Optional.of("execute"),
+            Optional.of(view.reasonForExecution()),
+            Optional.empty()),
+        Optional.empty());
+  }
+
+  @Override
+  public Optional<RunPage> asking(Person person, String run) {
+    return Optional.empty();
+  }
+
+  @Override
+  public OpenFailures.Found failures(Person person, Locale language) {
+    return new OpenFailures.Found(failures.get(), false);
+  }
+
+  @Override
+  public List<Pause> pauses(Person person) {
+    return pauses;
   }
 
   @Override

@@ -3,6 +3,9 @@ package dev.tasuki.sandbox.slack;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.finding.FindingText;
+import dev.tasuki.runs.finding.RunFinding;
+import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** A run as the interpreter would describe it. */
 public final class Views {
@@ -275,5 +279,52 @@ public final class Views {
   /** The same run with a text of its JSON replaced. */
   public static RunView replacing(RunView view, String text, String other) {
     return Json.read(Json.write(view).replace(text, other), RunView.class);
+  }
+
+  /** A diagnosis of an alert that has named a cause, and has ended in this state. */
+  public static RunView diagnosed(Instant started, RunState state) {
+    RunFinding.FoundFault cause =
+        new RunFinding.FoundFault(
+            "crash",
+            "shop",
+            "Deployment/api",
+            "api-7d9",
+            "app",
+            both("api crashes since revision 4."),
+            IntStream.rangeClosed(1, 4).mapToObj(line -> both("log line " + line)).toList(),
+            both("Roll back to revision 3."),
+            "",
+            "");
+    RunFinding finding =
+        new RunFinding(
+            started,
+            List.of(both("The whole paragraph.")),
+            Optional.of(both("35 % of requests fail.")),
+            List.of(cause),
+            List.of("Service/api", "Deployment/api"),
+            List.of(),
+            List.of(),
+            List.of(both("A node is busy.")),
+            List.of("events"),
+            Optional.empty());
+    SortedMap<String, Object> json =
+        Json.tree(view(started, "ApiErrors", state, StepState.DONE, List.of()));
+    json.putAll(
+        Map.of(
+            "mode",
+            "diagnose",
+            "now",
+            "The whole paragraph.",
+            "finding",
+            finding,
+            "fix",
+            "Roll api back",
+            "alert",
+            new AlertOrigin("main", "1", "ApiErrors", "api fails", "", started)));
+    return Json.convert(json, RunView.class);
+  }
+
+  private static FindingText both(String text) {
+    return new FindingText(text, text);
   }
 }

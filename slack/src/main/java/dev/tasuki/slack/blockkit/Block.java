@@ -31,31 +31,15 @@ public sealed interface Block {
     }
   }
 
-  /** A paragraph, or two columns of short ones. */
-  record Section(Optional<Text> text, Optional<List<Text>> fields) implements Block {
+  /** A paragraph. */
+  record Section(Text text) implements Block {
     public static final int LONGEST = 3000;
-    public static final int LONGEST_FIELD = 2000;
-    private static final int MOST_FIELDS = 10;
-
-    public Section {
-      fields = fields.map(List::copyOf);
-      if (text.isEmpty() == fields.isEmpty()) {
-        throw new IllegalArgumentException("a section has either text or fields");
-      }
-      fields.ifPresent(all -> within("fields of a section", all.size(), MOST_FIELDS));
-    }
 
     /** A section; where data in it would be formatted, rich text that shows the same. */
     public static Block of(String markdown) {
       return SlackText.formatting(markdown)
           ? MarkupParts.of(markdown)
-          : new Section(Optional.of(Text.markdown(markdown, LONGEST)), Optional.empty());
-    }
-
-    public static Section ofFields(List<String> markdown) {
-      return new Section(
-          Optional.empty(),
-          Optional.of(markdown.stream().map(f -> Text.markdown(f, LONGEST_FIELD)).toList()));
+          : new Section(Text.markdown(markdown, LONGEST));
     }
 
     @Override

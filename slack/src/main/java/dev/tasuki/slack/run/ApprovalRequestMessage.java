@@ -1,6 +1,7 @@
 package dev.tasuki.slack.run;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.runs.finding.FixOffer;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.Block;
@@ -24,8 +25,8 @@ import java.util.stream.Stream;
 
 /** The message of an open approval request: what would be done to what, and the two buttons. */
 public final class ApprovalRequestMessage {
-  /** Id of the block that mentions the approvers. */
-  public static final String CALL = "call";
+  /** Id of the block that names the target, which stays when the approval request closes. */
+  public static final String TARGET = "target";
 
   /** Id of the header, followed by the offset at which the author's words begin in it. */
   public static final String TITLE = "title:";
@@ -61,6 +62,11 @@ public final class ApprovalRequestMessage {
     return SlackMessage.of(text, blocks(view, question, false));
   }
 
+  /** As in the channel, for whoever has just opened it. */
+  public List<Block> brief(RunView view, RunView.Question question) {
+    return blocks(view, question, false);
+  }
+
   /** The approval request in a window, which also has room for what each step has seen. */
   public List<Block> details(RunView view, RunView.Question question) {
     return blocks(view, question, true);
@@ -75,6 +81,11 @@ public final class ApprovalRequestMessage {
     }
     blocks.addAll(Lines.sections(why(view)));
     Lines.section(differences(question), messages, LONGEST_BESIDE).ifPresent(blocks::add);
+    // A window may have several approval requests, and Slack takes an id once.
+    blocks.add(
+        whole
+            ? Block.Section.of(target(view, question))
+            : Block.Named.section(TARGET, target(view, question)));
     blocks.add(
         Block.Section.of(
             question.steps().isEmpty()
@@ -83,15 +94,9 @@ public final class ApprovalRequestMessage {
     List<Block> last = new ArrayList<>();
     Lines.section(new StepLines(messages).asides(view, question, whole), messages, LONGEST_BESIDE)
         .ifPresent(last::add);
-    last.add(Block.Section.ofFields(fields(view, question)));
-    call(view, question).map(call -> Block.Named.section(CALL, call)).ifPresent(last::add);
+    last.addAll(Lines.sections(deciding(view, question)));
     last.add(buttons(view, question, whole));
-    last.add(
-        Block.Context.of(
-            progress(question),
-            messages.text(
-                "question.elsewhere", SlackText.code("tasuki approve " + view.id(), LONGEST)),
-            open(view)));
+    last.add(Block.Context.of(smallPrint(view, question, whole)));
     int room =
         (whole ? LONGEST_WINDOW : SlackMessage.LONGEST_BLOCKS)
             - SlackMessage.length(blocks)
@@ -199,20 +204,30 @@ public final class ApprovalRequestMessage {
   }
 
   private List<String> why(RunView view) {
+    Optional<FindingLines> finding = FindingLines.of(view, messages);
     List<String> lines = new ArrayList<>();
-    if (!view.wrong().isEmpty()) {
+    if (!view.wrong().isEmpty() && finding.filter(FindingLines::tellWhatIsWrong).isEmpty()) {
       lines.add(
           messages.text(
               "run.wrong", SlackText.said(view.wrongText().in(messages.language()), LONGEST)));
     }
+    if (finding.isPresent()) {
+      lines.addAll(FindingLines.markup(finding.get().aboveRequest()));
+    } else {
+      view.alert()
+          .filter(alert -> !view.wrong().contains(alert.name()))
+          .ifPresent(
+              alert ->
+                  lines.add(
+                      messages.text("question.alert", SlackText.line(alert.inWords(), LONGEST))));
+    }
     if (view.agent().isPresent()
-        || (!view.reason().isEmpty() && !view.wrong().contains(view.reason()))) {
+        || (RunMessage.hasOwnReason(view) && !view.wrong().contains(view.reason()))) {
       lines.add(RunMessage.reason(view, messages, LONGEST));
     }
     return lines;
   }
 
-  /** It has a block of its own, which goes when the approval request closes. */
   private Optional<String> call(RunView view, RunView.Question question) {
     return Optional.of(around.mentions().deciding(view, question))
         .filter(called -> !called.isEmpty())
@@ -223,33 +238,39 @@ public final class ApprovalRequestMessage {
     return SlackText.line(text.in(messages.language()), max);
   }
 
-  private List<String> fields(RunView view, RunView.Question question) {
-    List<String> fields = new ArrayList<>();
-    fields.add(
-        field(
-            "target",
-            SlackText.line(view.target().name() + " · " + view.target().environment(), LONGEST)));
-    fields.add(
-        field(
-            "risk",
-            messages.text("risk." + risk(question.risk()).word())
-                + new StepLines(messages)
-                    .sharedFidelity(question)
-                    .map(it -> " · " + it)
-                    .orElse("")));
-    fields.add(field("policy", policy(view, question)));
-    fields.add(field("expires", SlackText.date(question.expires())));
-    fields.add(field("requested-by", RunMessage.requester(view, messages)));
+  private String target(RunView view, RunView.Question question) {
+    return messages.text(
+        "question.target",
+        SlackText.line(view.target().name() + " · " + view.target().environment(), LONGEST),
+        messages.text("risk." + risk(question.risk()).word())
+            + new StepLines(messages).sharedFidelity(question).map(it -> " · " + it).orElse(""));
+  }
+
+  private List<String> deciding(RunView view, RunView.Question question) {
+    List<String> lines = new ArrayList<>();
+    String called = around.mentions().deciding(view, question);
+    lines.add(
+        messages.text(
+            "question.deciding",
+            called.isEmpty() ? "" : called + " · ",
+            policy(view, question),
+            SlackText.date(question.expires())));
     if (!question.confirm().isEmpty()) {
-      fields.add(
-          field(
-              "typed",
-              messages.text("question.typed", SlackText.code(question.confirm(), LONGEST))));
+      lines.add(messages.text("question.typed", SlackText.code(question.confirm(), LONGEST)));
     }
-    view.alert()
-        .filter(alert -> !view.wrong().contains(alert.name()))
-        .ifPresent(alert -> fields.add(field("alert", SlackText.line(alert.name(), LONGEST))));
-    return fields;
+    return lines;
+  }
+
+  private List<String> smallPrint(RunView view, RunView.Question question, boolean whole) {
+    List<String> parts = new ArrayList<>(RunMessage.askedBy(view, messages));
+    parts.add(progress(question));
+    if (whole) {
+      parts.add(
+          messages.text(
+              "question.elsewhere", SlackText.code("tasuki approve " + view.id(), LONGEST)));
+    }
+    parts.add(open(view));
+    return parts;
   }
 
   private String policy(RunView view, RunView.Question question) {
@@ -265,10 +286,6 @@ public final class ApprovalRequestMessage {
     return not.isEmpty()
         ? needed
         : messages.text("policy.not-requester", needed, SlackText.line(not, LONGEST));
-  }
-
-  private String field(String key, String value) {
-    return "*" + messages.text("field." + key) + "*\n" + (value.isEmpty() ? "–" : value);
   }
 
   private List<String> differences(RunView.Question question) {
@@ -294,6 +311,8 @@ public final class ApprovalRequestMessage {
                 view.target().environment()),
             messages.text("button.approve"),
             messages.text("confirm.back"));
+    // What is typed asks enough.
+    boolean asksAgain = question.confirm().isEmpty() && !FixOffer.isApprovedAtOnce(view, question);
     return new Block.Actions(
         blockId(question),
         List.of(
@@ -304,8 +323,7 @@ public final class ApprovalRequestMessage {
                     : ApprovalReference.APPROVE_TYPED,
                 value,
                 "primary",
-                // What is typed asks enough.
-                question.confirm().isEmpty() ? Optional.of(confirm) : Optional.empty()),
+                asksAgain ? Optional.of(confirm) : Optional.empty()),
             new Block.Button(
                 Block.Text.plain(messages.text("button.deny"), 75),
                 ApprovalReference.DENY,

@@ -13,6 +13,9 @@ public final class RunButtons {
   /** Its value is a {@link StepReference}, as for {@link #way}. */
   public static final String ANSWER = "tasuki.answer";
 
+  /** Its value is a {@link FixReference}. */
+  public static final String FIX = "tasuki.fix";
+
   private RunButtons() {}
 
   /** The button of a way on from a held step, such as {@code retry}. */

@@ -2,11 +2,14 @@ package dev.tasuki.slack.run;
 
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.finding.FindingCard;
+import dev.tasuki.runs.finding.FixOffer;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.Stopped;
@@ -45,25 +48,33 @@ public final class RunMessage {
   }
 
   public SlackMessage of(RunView view) {
-    return SlackMessage.of(
-        SlackText.line(title(view), LONGEST_LINE) + "\n" + String.join("\n", summary(view, 0)),
-        blocks(view));
+    StringBuilder text = new StringBuilder(SlackText.line(title(view), LONGEST_LINE));
+    for (String line : summary(view, 0, RunMessage::brief)) {
+      if (text.length() + line.length() < SlackMessage.LONGEST_TEXT) {
+        text.append('\n').append(line);
+      }
+    }
+    return SlackMessage.of(text.toString(), blocks(view));
+  }
+
+  private static List<String> brief(FindingLines finding) {
+    return FindingLines.markup(finding.brief());
   }
 
   public List<Block> blocks(RunView view) {
     List<Block> blocks = new ArrayList<>();
     blocks.add(Block.Header.of(title(view)));
-    blocks.addAll(Lines.sections(summary(view, MOST_CHANGES)));
+    blocks.addAll(Lines.sections(summary(view, MOST_CHANGES, RunMessage::brief)));
     blocks.addAll(buttons(view, "button.details"));
     blocks.add(Block.Context.of(smallPrint(view)));
     return blocks;
   }
 
-  /** What is behind the button "Details": also parameters and steps. */
+  /** What is behind the button "Details": also the rest of the finding, parameters and steps. */
   public List<Block> details(RunView view) {
     List<Block> blocks = new ArrayList<>();
     blocks.add(Block.Header.of(title(view)));
-    blocks.addAll(Lines.sections(summary(view, MOST_LINES)));
+    blocks.addAll(Lines.sections(summary(view, MOST_LINES, FindingLines::whole)));
     Lines.section(
             view.parameters().entrySet().stream()
                 .map(given -> SlackText.code(given.getKey() + "=" + given.getValue(), LONGEST_LINE))
@@ -85,19 +96,32 @@ public final class RunMessage {
     String title =
         messages.text(
             "run.title",
-            view.unverified() ? "○" : symbol(view.state()),
+            symbol(view),
             ShortText.of(view.title(), 80),
             view.target().name(),
-            messages.text("state." + view.shownState()));
-    return view.mode() == Mode.EXECUTE
+            state(view, messages));
+    return view.mode() == Mode.EXECUTE || isDiagnosed(view)
         ? title
         : messages.text("run.title." + view.mode().word(), title);
   }
 
-  private List<String> summary(RunView view, int mostChanges) {
+  /** A diagnosis that is done has fixed nothing, so it is not called done. */
+  public static String state(RunView view, Messages messages) {
+    return messages.text(isDiagnosed(view) ? "run.diagnosed" : "state." + view.shownState());
+  }
+
+  private static boolean isDiagnosed(RunView view) {
+    return view.mode() == Mode.DIAGNOSE && view.state() == RunState.DONE;
+  }
+
+  private List<String> summary(
+      RunView view, int mostChanges, Function<FindingLines, List<String>> layout) {
+    Optional<FindingLines> finding = FindingLines.of(view, messages);
     List<String> lines = new ArrayList<>();
     boolean inResult = view.state().ended() && view.result().english().startsWith(view.wrong());
-    if (!view.wrong().isEmpty() && !inResult) {
+    if (!view.wrong().isEmpty()
+        && !inResult
+        && finding.filter(FindingLines::tellWhatIsWrong).isEmpty()) {
       lines.add(
           messages.text(
               view.state() == RunState.DONE && view.mode() == Mode.EXECUTE && !view.unverified()
@@ -105,12 +129,19 @@ public final class RunMessage {
                   : "run.wrong",
               said(view.wrongText(), LONGEST_LINE)));
     }
-    if (!view.reason().isEmpty()) {
+    finding.map(layout).ifPresent(lines::addAll);
+    if (finding.isPresent() ? hasOwnReason(view) : !view.reason().isEmpty()) {
       lines.add(reason(view, messages, LONGEST_REASON));
     }
-    lines.addAll(changes(view, messages, mostChanges));
+    if (!isDiagnosed(view) || !view.changes().isEmpty()) {
+      lines.addAll(changes(view, messages, mostChanges));
+    }
+    if (finding.isPresent() && FindingCard.tellsResult(view)) {
+      return lines;
+    }
     List<String> waits = view.state().ended() ? List.of() : waitingFor(view);
-    if (waits.isEmpty() || view.state() == RunState.PAUSED || view.state() == RunState.RUNNING) {
+    boolean works = view.state() == RunState.RUNNING && view.questions().isEmpty();
+    if (waits.isEmpty() || view.state() == RunState.PAUSED || works) {
       lines.add(
           messages.text(view.state().ended() ? "run.result" : "run.now", now(view, messages)));
     }
@@ -148,22 +179,16 @@ public final class RunMessage {
     for (RunView.Question question : view.questions()) {
       whom.add(
           messages.text(
-              "waiting.question",
-              SlackText.line(Policies.needed(question, messages), 100),
-              SlackText.line(question.ask(), 120)));
+              "waiting.question", SlackText.line(Policies.needed(question, messages), 100)));
     }
     for (RunView.Form form : view.forms()) {
-      whom.add(
-          messages.text(
-              "waiting.form",
-              SlackText.line(String.join(", ", form.who()), 100),
-              SlackText.line(form.text(), 120)));
+      whom.add(messages.text("waiting.form", SlackText.line(String.join(", ", form.who()), 100)));
     }
     for (RunView.Held held : view.held()) {
       whom.add(
           messages.text(
               Stopped.frozen(held) ? "waiting.frozen" : "waiting.held",
-              SlackText.line(WaitMessage.title(view, held.path()), 100)));
+              SlackText.line(StepHeading.named(view, held.path(), language), 100)));
     }
     view.locks().stream().filter(lock -> !lock.held()).map(this::queued).forEach(whom::add);
     return whom;
@@ -184,12 +209,14 @@ public final class RunMessage {
   }
 
   private List<Block> buttons(RunView view, String details) {
+    List<FixOffer> offers = FixOffer.of(view);
     List<Block.Button> buttons = new ArrayList<>();
-    if (view.state().ended()
+    // The alert has proposed its runbook, even if the diagnosis has found nothing to do.
+    if (offers.isEmpty()
+        && view.state().ended()
         && view.mode() != Mode.EXECUTE
-        && (view.state() == RunState.DONE
-            || view.alert().filter(AlertOrigin::proposed).isPresent())) {
-      buttons.add(button(view, "button.execute", RunButtons.EXECUTE).primary());
+        && view.alert().filter(AlertOrigin::proposed).isPresent()) {
+      buttons.add(button(view, "button.execute", RunButtons.EXECUTE));
     }
     buttons.add(button(view, details, RunButtons.DETAILS));
     if (!view.state().ended()) {
@@ -199,18 +226,38 @@ public final class RunMessage {
               : button(view, "button.pause", RunButtons.PAUSE));
       buttons.add(button(view, "button.stop", RunButtons.STOP));
     }
-    List<Block> proposals = view.proposals().stream().map(next -> proposal(view, next)).toList();
+    List<Block> proposals =
+        view.state().ended()
+            ? offers.stream()
+                .map(
+                    offer ->
+                        new FixReference(view.id(), offer.number())
+                            .button(label(view, offer, messages)))
+                .toList()
+            : view.proposals().stream().map(next -> proposal(view, next)).toList();
     List<Block> blocks = new ArrayList<>(Lines.firstBlocks(proposals, MOST_PROPOSALS, messages));
     blocks.add(new Block.Actions("run:" + view.state().word(), buttons));
     return blocks;
   }
 
+  /** What a run proposes while it goes on is no fix yet, and opens the form. */
   private Block proposal(RunView view, RunView.Proposal next) {
     Optional<String> target = Optional.of(view.target()).filter(Target::isPlace).map(Target::name);
     return Block.Row.of(
         messages.text("run.proposal", SlackText.code(next.runbook(), 100)),
         new StartOffer(next.runbook(), target, next.parameters(), view.reasonForExecution())
             .button(messages.text("button.start")));
+  }
+
+  /** What an offer is called. A worker knows no runbook but that of the run. */
+  public static String label(RunView view, FixOffer offer, Messages messages) {
+    return offer
+        .title()
+        .orElseGet(
+            () ->
+                offer.runbook().equals(view.runbook())
+                    ? messages.text("fix.own", view.title())
+                    : messages.text("fix.other", offer.runbook()));
   }
 
   private Block.Button button(RunView view, String label, String action) {
@@ -234,17 +281,34 @@ public final class RunMessage {
 
   private List<String> steps(RunView view) {
     List<String> lines = new ArrayList<>();
-    for (StepView step :
-        StepView.folded(view.steps()).stream().filter(step -> !step.quiet()).toList()) {
-      String detail = step.detail().isEmpty() ? "" : " — " + said(step.detailText(), 120);
+    for (StepHeading heading : StepHeading.of(view.steps(), language)) {
+      StepView step = heading.step();
+      String detail = step.detailInWords().isEmpty() ? "" : " — " + said(step.detailInWords(), 120);
       lines.add(
-          INDENT.repeat(Math.min(step.depth(), 6))
+          INDENT.repeat(Math.min(heading.depth(), 6))
               + symbol(step.state())
               + " "
-              + SlackText.line(step.title().isEmpty() ? step.path() : step.title(), 120)
+              + SlackText.line(heading.text(), 120)
               + detail);
     }
     return lines;
+  }
+
+  /** Whether its reason says more than the name of its alert. */
+  static boolean hasOwnReason(RunView view) {
+    return !view.reason().isEmpty()
+        && view.alert().filter(alert -> alert.name().equals(view.reason())).isEmpty();
+  }
+
+  /** Who has opened a fix, and who counts as the requester unless that is the same member. */
+  static List<String> askedBy(RunView view, Messages messages) {
+    Optional<String> opener = view.origin().map(origin -> origin.openedBy().name());
+    List<String> parts = new ArrayList<>();
+    opener.ifPresent(name -> parts.add(messages.text("run.opener", SlackText.line(name, 100))));
+    if (!opener.equals(Optional.of(view.requester().name()))) {
+      parts.add(messages.text("run.requester", requester(view, messages)));
+    }
+    return parts;
   }
 
   /** An agent's is marked, since a model may have taken it from a log or an alert. */
@@ -260,7 +324,7 @@ public final class RunMessage {
   }
 
   /** A user by name. An alert or a schedule is named as what it is. */
-  static String requester(RunView view, Messages messages) {
+  private static String requester(RunView view, Messages messages) {
     String name = view.requester().name();
     String[] parts = name.split(":", 2);
     return parts.length == 2 && List.of("alert", "schedule").contains(parts[0])
@@ -272,7 +336,7 @@ public final class RunMessage {
     List<String> parts = new ArrayList<>();
     parts.add(SlackText.code(view.id(), LONGEST_LINE));
     parts.add(SlackText.link(pages.apply(view), messages.text("run.open")));
-    parts.add(messages.text("run.requester", requester(view, messages)));
+    parts.addAll(askedBy(view, messages));
     List<String> approvers =
         view.changes().stream().flatMap(change -> change.approvedBy().stream()).distinct().toList();
     if (!approvers.isEmpty()) {
@@ -288,13 +352,16 @@ public final class RunMessage {
     return parts;
   }
 
-  private static String symbol(RunState state) {
-    return switch (state) {
+  /** Only a run that has carried out its runbook gets the full circle of a success. */
+  private static String symbol(RunView view) {
+    return switch (view.state()) {
       case RUNNING -> "◐";
       case WAITING -> "◔";
       case HELD, PAUSED -> "‖";
       case UNDOING -> "↶";
-      case DONE, NO_ACTION, HANDED_OVER -> "●";
+      case DONE -> view.mode() == Mode.EXECUTE && !view.unverified() ? "●" : "○";
+      case NO_ACTION -> "○";
+      case HANDED_OVER -> "→";
       case REFUSED, FAILED, DENIED, ABORTED, TERMINATED, TIMED_OUT -> "✕";
     };
   }

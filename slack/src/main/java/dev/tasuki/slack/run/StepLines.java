@@ -2,21 +2,20 @@ package dev.tasuki.slack.run;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
-import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /** What an approval request says of each step that its approval covers. */
 record StepLines(Messages messages) {
   private static final int MOST_ASIDES = 10;
-  private static final int MOST_FACTS = 8;
+
   private static final int LONGEST = 300;
   private static final String INDENT = "\u2003";
 
@@ -28,6 +27,9 @@ record StepLines(Messages messages) {
   /** Effects that only name a call, so that its input is what says what it changes. */
   private static final List<String> CALLS = List.of("aws.calls", "ssm.command");
 
+  /** An effect that changes nothing, and so is left to the window. */
+  private static final Text AFTER_CORDON = Text.of("drain.cordon");
+
   /**
    * What the approval covers beside the steps themselves. In the channel these are only the steps
    * that run in any case.
@@ -38,7 +40,9 @@ record StepLines(Messages messages) {
             .filter(aside -> whole || !aside.role().equals("undo"))
             .map(
                 aside ->
-                    whole ? aside(aside) : messages.text("aside.last", title(view, aside.path())))
+                    whole
+                        ? aside(view, aside)
+                        : messages.text("aside.last", title(view, aside.path())))
             .toList();
     List<String> lines = new ArrayList<>(all.stream().limit(MOST_ASIDES).toList());
     if (all.size() > MOST_ASIDES) {
@@ -47,39 +51,41 @@ record StepLines(Messages messages) {
     return lines;
   }
 
-  private String aside(RunView.Aside aside) {
+  private String aside(RunView view, RunView.Aside aside) {
     boolean undo = aside.role().equals("undo");
     return messages.text(
         undo ? "aside.undo" : "aside.finally",
-        SlackText.line(
-            undo ? aside.path().replaceFirst("/undo(/.*)?$", "") : aside.path(), LONGEST),
-        SlackText.code(aside.action(), LONGEST),
-        listed(aside.input()));
+        title(view, undo ? aside.path().replaceFirst("/undo(/.*)?$", "") : aside.path()),
+        SlackText.code(aside.action(), 100),
+        new InputLines(messages).brief(aside.input()));
   }
 
   /**
-   * For the channel: its effects, its risk and whether it can be undone.
+   * For the channel, in one line: its effects, its risk and whether it can be undone.
    *
    * @param worst whether no other step has a higher risk
    */
   List<String> brief(
       RunView view, RunView.Question question, RunView.PlannedStep step, boolean worst) {
-    List<String> effects = step.effectTexts().stream().map(it -> effect(it, LONGEST)).toList();
-    List<String> lines = new ArrayList<>();
+    List<String> effects =
+        step.effectTexts().stream()
+            .filter(it -> !isRemark(it))
+            .map(it -> effect(it, LONGEST))
+            .toList();
     String first =
         effects.isEmpty()
             ? messages.text("step.unforeseen", title(view, step.path()))
             : effects.getFirst();
-    lines.add("• " + (worst && !first.isBlank() ? "*" + first.strip() + "*" : first));
+    List<String> parts = new ArrayList<>();
+    parts.add(worst && !first.isBlank() ? "*" + first.strip() + "*" : first);
     int room = EFFECTS_ROOM;
     for (int next = 1; next < effects.size(); next++) {
-      room -= effects.get(next).length() + INDENT.length() + 3;
+      room -= effects.get(next).length() + 3;
       if (room < 0) {
-        lines.add(
-            INDENT + messages.text("step.more-effects", Integer.toString(effects.size() - next)));
+        parts.add(messages.text("step.more-effects", Integer.toString(effects.size() - next)));
         break;
       }
-      lines.add(INDENT + "– " + effects.get(next));
+      parts.add(effects.get(next));
     }
     // "Reversible" would only say again that it can be undone.
     String risk =
@@ -88,11 +94,27 @@ record StepLines(Messages messages) {
         fidelity(step).equals("full") || sharedFidelity(question).isPresent()
             ? ""
             : messages.text("fidelity." + fidelity(step)) + " · ";
-    lines.add(INDENT + risk + tried + briefUndo(step.undoText()));
-    if (effects.isEmpty() || step.effectTexts().stream().anyMatch(StepLines::onlyNamesCall)) {
-      facts("step.input", step.input()).ifPresent(input -> lines.add(INDENT + input));
+    List<String> lines = new ArrayList<>();
+    lines.add("• " + String.join(" · ", parts) + " — " + risk + tried + briefUndo(step.undoText()));
+    boolean unsaid =
+        effects.isEmpty() || step.effectTexts().stream().anyMatch(StepLines::onlyNamesCall);
+    if (unsaid && !step.input().isEmpty()) {
+      lines.add(INDENT + messages.text("step.input", new InputLines(messages).brief(sent(step))));
     }
     return lines;
+  }
+
+  private static boolean isRemark(Text effect) {
+    return effect.equals(AFTER_CORDON) || effect.argumentOf("drain.leaves", 1).isPresent();
+  }
+
+  /** The effect of a call to AWS has named its service, operation and region already. */
+  private static Map<?, ?> sent(RunView.PlannedStep step) {
+    boolean named =
+        step.effectTexts().stream().anyMatch(it -> it.argumentOf("aws.calls", 0).isPresent());
+    return named && step.input().get("params") instanceof Map<?, ?> params && !params.isEmpty()
+        ? params
+        : step.input();
   }
 
   /** How far the steps were tried, where that is the same for all and so is said once. */
@@ -128,14 +150,15 @@ record StepLines(Messages messages) {
     List<String> effects =
         step.effectTexts().stream().map(it -> "• " + effect(it, LONGEST)).toList();
     lines.addAll(Lines.first(effects, MOST_EFFECTS_IN_WINDOW, messages));
-    facts("step.input", step.input()).ifPresent(lines::add);
-    facts("step.facts", step.facts()).ifPresent(lines::add);
+    InputLines values = new InputLines(messages);
+    values.whole(step.input()).forEach(line -> lines.add(messages.text("step.input", line)));
+    values.whole(step.facts()).forEach(line -> lines.add(messages.text("step.facts", line)));
     lines.add(undo(step.undoText()));
     return lines;
   }
 
-  private static String title(RunView view, String path) {
-    return SlackText.line(WaitMessage.title(view, path), LONGEST);
+  private String title(RunView view, String path) {
+    return SlackText.line(StepHeading.named(view, path, messages.language()), LONGEST);
   }
 
   private String risk(RunView.PlannedStep step) {
@@ -164,22 +187,5 @@ record StepLines(Messages messages) {
       case "full", "permission-only" -> step.fidelity();
       default -> "none";
     };
-  }
-
-  private Optional<String> facts(String key, SortedMap<String, Object> facts) {
-    if (facts.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(messages.text(key, listed(facts)));
-  }
-
-  private String listed(SortedMap<String, Object> facts) {
-    List<String> all = facts.entrySet().stream().map(StepLines::fact).toList();
-    return String.join(", ", Lines.first(all, MOST_FACTS, messages));
-  }
-
-  private static String fact(Map.Entry<String, Object> fact) {
-    String value = fact.getValue() instanceof String text ? text : Json.write(fact.getValue());
-    return SlackText.line(fact.getKey(), 60) + " " + SlackText.code(value, 100);
   }
 }

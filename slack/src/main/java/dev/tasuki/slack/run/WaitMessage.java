@@ -2,7 +2,7 @@ package dev.tasuki.slack.run;
 
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.Stopped;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.Lines;
@@ -159,7 +159,9 @@ public final class WaitMessage {
 
   private List<String> held(RunView view, RunView.Held held) {
     List<String> lines = new ArrayList<>();
-    lines.add(messages.text("wait.step", SlackText.line(title(view, held.path()), LONGEST)));
+    lines.add(
+        messages.text(
+            "wait.step", SlackText.line(StepHeading.named(view, held.path(), language), LONGEST)));
     lines.add(messages.text("wait.why", SlackText.said(held.whyText().in(language), 2 * LONGEST)));
     if (held.unknown()) {
       lines.add(messages.text("wait.unknown"));
@@ -174,13 +176,5 @@ public final class WaitMessage {
       case "retry", "skip", "done" -> (held.unknown() ? "way.unknown." : "way.") + way;
       default -> "way." + way;
     };
-  }
-
-  static String title(RunView view, String path) {
-    return view.steps().stream()
-        .filter(step -> step.path().equals(path) && !step.title().isEmpty())
-        .map(StepView::title)
-        .findFirst()
-        .orElse(path);
   }
 }

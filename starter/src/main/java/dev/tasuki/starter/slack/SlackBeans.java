@@ -7,6 +7,8 @@ import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.failure.FixStarts;
+import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.identity.Identities;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.Runbooks;
@@ -70,9 +72,11 @@ final class SlackBeans {
       RunViewers viewers,
       Runbooks runbooks,
       WorkerChoices choices,
-      OnCallShifts shifts) {
+      OnCallShifts shifts,
+      FixStarts fixes,
+      OpenFailures failures) {
     return new StarterRunService(
-        runs, decisions, switching, locks, viewers, runbooks, choices, shifts);
+        runs, decisions, switching, locks, viewers, runbooks, choices, shifts, fixes, failures);
   }
 
   /** Empty where no Slack is configured. */

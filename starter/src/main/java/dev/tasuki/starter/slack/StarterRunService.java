@@ -13,10 +13,13 @@ import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.decision.Decisions;
+import dev.tasuki.starter.failure.FixStarts;
+import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.oncall.OnCallShifts;
@@ -27,6 +30,7 @@ import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.slack.dialog.RunService;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -40,7 +44,9 @@ record StarterRunService(
     RunViewers viewers,
     Runbooks library,
     WorkerChoices workers,
-    OnCallShifts shifts)
+    OnCallShifts shifts,
+    FixStarts fixes,
+    OpenFailures broken)
     implements RunService {
   private static final Set<String> ENDED =
       Arrays.stream(RunState.values())
@@ -51,6 +57,26 @@ record StarterRunService(
   @Override
   public StartAnswer start(Person person, StartRequest request, String requestId) {
     return runs.start(person, request, Optional.of(requestId));
+  }
+
+  @Override
+  public FixStarts.FixStart fix(Person person, String run, int number) {
+    return fixes.start(person, run, number);
+  }
+
+  @Override
+  public Optional<RunPage> asking(Person person, String run) {
+    return new FirstRequest(id -> runs.page(person, id)).of(run);
+  }
+
+  @Override
+  public OpenFailures.Found failures(Person person, Locale language) {
+    return broken.of(person, language);
+  }
+
+  @Override
+  public List<Pause> pauses(Person person) {
+    return viewers.switches(person, switching.shown()).paused();
   }
 
   @Override
@@ -92,7 +118,8 @@ record StarterRunService(
     boolean waits = summary.waitsFor().equals(Optional.of(RunSummary.WaitsFor.PEOPLE));
     return new OpenRun(
         summary,
-        waits ? run.waits().stream().flatMap(wait -> wait.who().stream()).toList() : List.of());
+        waits ? run.waits().stream().flatMap(wait -> wait.who().stream()).toList() : List.of(),
+        run.temporary());
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.activities.dispatch.TargetFailure;
 import dev.tasuki.activities.slack.SlackFailures;
 import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.sandbox.slack.ChannelMessage;
@@ -48,15 +49,14 @@ class AnnouncerTest {
     steps.put("assert-1", StepState.DONE);
     steps.put("each.0/assert-2", StepState.RUNNING);
     steps.put("enough", StepState.DONE);
-    RunMessage message =
-        new RunMessage(Messages.of(RunMessage.class, Locale.ENGLISH), Locale.ENGLISH, RunView::id);
+    RunMessage message = english();
     assertThat(Json.write(message.details(Views.withSteps(view, steps))))
         .contains("enough")
         .doesNotContain("assert-1", "assert-2");
     steps.put("each.0/assert-2", StepState.HELD);
     assertThat(Json.write(message.details(Views.withSteps(view, steps))))
-        .contains("enough", "each.0/assert-2")
-        .doesNotContain("assert-1");
+        .contains("enough", "‖ ")
+        .doesNotContain("assert-");
   }
 
   @Test
@@ -158,5 +158,55 @@ class AnnouncerTest {
                   Views.asking(now, "n1 を交換しますか", 1), Views.REFERENCE, new TreeMap<>()));
       assertThat(Json.write(List.copyOf(fixture.question().blocks()))).contains("承認が必要です", "却下");
     }
+  }
+
+  @Test
+  void aDiagnosisIsACardWithItsFixAsAButtonAndTheRestBehindDetails() throws Exception {
+    RunView view = Views.diagnosed(now, RunState.DONE);
+    try (SlackFixture fixture = new SlackFixture()) {
+      fixture.announce(view, new TreeMap<>());
+
+      assertThat(Json.write(fixture.slack.messages().getFirst().blocks()))
+          .containsSubsequence(
+              "*Alert:* ApiErrors: api fails",
+              "35 % of requests",
+              "*Cause:* api crashes",
+              "log line 3",
+              "Roll api back")
+          .contains(RunButtons.FIX)
+          .doesNotContain(
+              "log line 4", "whole paragraph", "What is wrong", "kubectl", "A node is busy");
+    }
+    assertThat(Json.write(english().details(view)))
+        .contains(
+            "log line 4",
+            "Service/api → Deployment/api",
+            "A node is busy",
+            "events",
+            "`kubectl logs api-7d9 -c app -n shop`");
+  }
+
+  @Test
+  void onlyARunThatWasCarriedOutHasTheSymbolOfASuccess() {
+    assertThat(english().of(Views.view(now, "", RunState.DONE, StepState.DONE, List.of())).text())
+        .startsWith("●");
+    assertThat(
+            List.of(
+                Views.diagnosed(now, RunState.DONE),
+                Views.view(now, "", RunState.HANDED_OVER, StepState.DONE, List.of()),
+                Views.view(now, "", RunState.NO_ACTION, StepState.DONE, List.of())))
+        .allSatisfy(view -> assertThat(english().of(view).text()).doesNotContain("●", "· done"));
+  }
+
+  @Test
+  void theMessageOfARunDoesNotRepeatItsApprovalRequest() {
+    assertThat(english().of(Views.asking(now, "Replace n1?", 1)).toString())
+        .contains("approval by 1 of @sre-oncall")
+        .doesNotContain("Replace n1?");
+  }
+
+  private static RunMessage english() {
+    return new RunMessage(
+        Messages.of(RunMessage.class, Locale.ENGLISH), Locale.ENGLISH, RunView::id);
   }
 }

@@ -229,4 +229,23 @@ class ChatWebhooksTest {
     assertThat(unanswered.missed()).hasSize(2).noneMatch(why -> why.contains("s3cr3t"));
     assertThat(unanswered.again()).isTrue();
   }
+
+  @Test
+  void theFindingOfADiagnosisIsPostedWithItsFixAndTheLinkToTheRun() {
+    var _ = announce(Views.diagnosed(now, RunState.DONE), new TreeMap<>());
+
+    assertThat(List.of(teams, google))
+        .allSatisfy(
+            posted ->
+                assertThat(posted)
+                    .singleElement()
+                    .asString()
+                    .containsSubsequence(
+                        "diagnosed, nothing changed",
+                        "Impact: 35 %",
+                        "Cause: api crashes",
+                        "log line 1",
+                        "Roll api back")
+                    .contains("/console/runs/node-replace"));
+  }
 }

@@ -42,7 +42,11 @@ public final class Dialogs {
       InstantSource clock) {
     choices = new LoadedChoices(service, configuration);
     incident = new IncidentDialog(incidents, configuration, clock);
-    HomeDialog home = new HomeDialog(service, new TargetLookup(configuration));
+    HomeDialog home =
+        new HomeDialog(
+            service,
+            new TargetLookup(configuration),
+            new BrokenNow(service, incidents, configuration, clock));
     SearchDialog search = new SearchDialog(service);
     StartForm form = new StartForm(service, choices);
     StartDialog start = new StartDialog(service, form, incident::here);
@@ -73,6 +77,7 @@ public final class Dialogs {
     buttons.put(RunButtons.DETAILS, run::details);
     buttons.put(ListPage.NEXT, home::next);
     buttons.put(RunButtons.EXECUTE, start::execute);
+    buttons.put(RunButtons.FIX, visit -> start.fix(visit, run));
     buttons.put(StartOffer.ACTION, form::offered);
     buttons.put(StartForm.TARGET, form::targetChosen);
     buttons.put(ApprovalReference.APPROVE, decision::approve);

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /** Lists: what waits for the reader, the runs of the reader's team, all open runs, locks. */
-record HomeDialog(RunService service, TargetLookup targets) {
+record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
   private static final int MOST_NEEDS = 3;
   private static final int AT_ONCE = 10;
 
@@ -48,8 +48,11 @@ record HomeDialog(RunService service, TargetLookup targets) {
 
   SlackReply home(PersonRequest visit) {
     List<OpenRun> open = service.open(visit.person());
+    Supplier<List<Block>> top = broken.begin(visit, open);
+    List<Block> waiting = list(visit, ListPage.first(Kind.WAITING), () -> open);
     List<Block> blocks = new ArrayList<>(List.of(SearchDialog.field(visit, "")));
-    blocks.addAll(list(visit, ListPage.first(Kind.WAITING), () -> open));
+    blocks.addAll(top.get());
+    blocks.addAll(waiting);
     blocks.addAll(list(visit, ListPage.first(Kind.TEAM), () -> open));
     blocks.add(Block.Context.of(visit.text("home.help")));
     return visit.form("home", SearchDialog.FORM, "", blocks);
@@ -260,13 +263,13 @@ record HomeDialog(RunService service, TargetLookup targets) {
   }
 
   /** What Temporal itself ended keeps Temporal's word. */
-  private static String state(PersonRequest visit, String word) {
+  static String state(PersonRequest visit, String word) {
     return RunState.hasText(word)
         ? visit.runTexts().text("state." + word)
         : SlackText.line(word, 40);
   }
 
-  private static Block row(PersonRequest visit, String run, String markup) {
+  static Block row(PersonRequest visit, String run, String markup) {
     return Block.Row.of(markup, Block.Button.of(visit.text("open"), RunButtons.DETAILS, run));
   }
 

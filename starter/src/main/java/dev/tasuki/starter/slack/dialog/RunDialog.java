@@ -2,14 +2,18 @@ package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.RunPageLinks;
+import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.Mentions;
 import dev.tasuki.slack.run.MessageContext;
+import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.slack.run.Wait;
 import dev.tasuki.slack.run.WaitMessage;
@@ -62,12 +66,39 @@ record RunDialog(
     return window(visit, service.page(visit.person(), visit.request().value()).view());
   }
 
+  /** The approval request of a fix that the reader has just opened, if they may decide it. */
+  SlackReply opened(PersonRequest visit, StartAnswer started) {
+    Optional<RunPage> asking = service.asking(visit.person(), started.id());
+    if (asking.isEmpty()) {
+      return told(visit, "fix.later", started.id());
+    }
+    RunView view = asking.get().view();
+    RunView.Question question = view.questions().getFirst();
+    if (!asking.get().yours().contains(question.gate())) {
+      return told(visit, "fix.others", view.id());
+    }
+    List<Block> request =
+        new ApprovalRequestMessage(visit.runTexts(), around()).brief(view, question);
+    return visit.window("run", DrillMark.on(request, view, visit.language()));
+  }
+
+  private static SlackReply told(PersonRequest visit, String key, String run) {
+    return SlackReply.Said.of(
+        List.of(visit.text(key, SlackText.code(run, 300))),
+        List.of(
+            new Block.Actions(
+                "started", List.of(Block.Button.of(visit.text("open"), RunButtons.DETAILS, run)))));
+  }
+
+  private MessageContext around() {
+    return new MessageContext(
+        new Mentions(configuration.people(), configuration.policy(), clock),
+        RunPageLinks.of(configuration)::page,
+        page -> new Paged(List.of(), page.groups()));
+  }
+
   private SlackReply window(PersonRequest visit, RunView view) {
-    MessageContext around =
-        new MessageContext(
-            new Mentions(configuration.people(), configuration.policy(), clock),
-            RunPageLinks.of(configuration)::page,
-            page -> new Paged(List.of(), page.groups()));
+    MessageContext around = around();
     List<List<Block>> needs = new ArrayList<>();
     for (RunView.Question question : view.questions()) {
       List<Block> asked =

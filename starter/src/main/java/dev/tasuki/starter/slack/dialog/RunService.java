@@ -13,10 +13,15 @@ import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.starter.failure.FixStarts;
+import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.lock.RunLocks;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 /**
  * What users in Slack can do to runs, by the same rules as everywhere. Each method throws a {@link
@@ -25,6 +30,21 @@ import java.util.List;
 public interface RunService {
   /** The same {@code requestId} of the same person is the same run. */
   StartAnswer start(Person person, StartRequest request, String requestId);
+
+  /** As {@link FixStarts#start}. */
+  FixStarts.FixStart fix(Person person, String run, int number);
+
+  /**
+   * Waits a short while for the first approval request of a run that has just been started.
+   *
+   * @return the run that asks, which may be a child; absent if none does in time
+   */
+  Optional<RunPage> asking(Person person, String run);
+
+  /** What is broken now. */
+  OpenFailures.Found failures(Person person, Locale language);
+
+  List<Pause> pauses(Person person);
 
   /** What a start would do; nothing is started. */
   PlanAnswer plan(Person person, StartRequest request);
@@ -39,8 +59,9 @@ public interface RunService {
    * An open run, as it is known without a worker.
    *
    * @param asked the groups whose approval or answer it waits for; empty where it does not say
+   * @param temporary the temporary measure that it is there to end
    */
-  record OpenRun(RunSummary summary, List<String> asked) {
+  record OpenRun(RunSummary summary, List<String> asked, Optional<String> temporary) {
     public OpenRun {
       asked = List.copyOf(asked);
     }

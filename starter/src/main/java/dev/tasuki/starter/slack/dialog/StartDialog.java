@@ -1,6 +1,7 @@
 package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
@@ -14,7 +15,9 @@ import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.run.FixReference;
 import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.plan.Plans;
 import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.json.Json;
@@ -122,6 +125,26 @@ record StartDialog(
                     Optional.of(view.reasonForExecution()).filter(reason -> !reason.isEmpty()),
                     Optional.empty())),
             "slack-" + view.firstRunId()));
+  }
+
+  /** Leads to the approval request of a fix; to its plan or form if it cannot be started so. */
+  SlackReply fix(PersonRequest visit, RunDialog runs) {
+    FixReference offer = visit.carried(FixReference.class);
+    FixStarts.FixStart fix = service.fix(visit.person(), offer.run(), offer.number());
+    if (fix.started().isPresent()) {
+      return runs.opened(visit, fix.started().get());
+    }
+    StartRequest request = here(visit, fix.request());
+    String first = service.page(visit.person(), offer.run()).view().firstRunId();
+    try {
+      return plan(visit, new Shown(request, "slack-" + first + "-" + offer.number()));
+    } catch (RunbookException e) {
+      if (e.error() != RunbookError.PARAMETER_INVALID && e.error() != RunbookError.USAGE_WRONG) {
+        throw e;
+      }
+      // The proposal leaves a parameter or the target to the responder.
+      return form.open(visit, request);
+    }
   }
 
   SlackReply plan(PersonRequest visit) {

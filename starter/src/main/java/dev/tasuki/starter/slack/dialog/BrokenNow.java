@@ -1,0 +1,177 @@
+package dev.tasuki.starter.slack.dialog;
+
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.OpenFailure;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.blockkit.Lines;
+import dev.tasuki.slack.blockkit.SlackText;
+import dev.tasuki.slack.incident.IncidentMessages;
+import dev.tasuki.slack.run.FixReference;
+import dev.tasuki.starter.failure.OpenFailures;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The top of the home: what is broken, open incidents, pauses and temporary measures. */
+record BrokenNow(
+    RunService service,
+    IncidentService incidents,
+    TasukiConfiguration configuration,
+    InstantSource clock) {
+  private static final Logger LOG = LoggerFactory.getLogger(BrokenNow.class);
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  /** With these, the home stays within the 100 blocks of a window. */
+  private static final int MOST_FAILURES = 8;
+
+  private static final int MOST_FIXES = 2;
+  private static final int MOST_ROWS = 5;
+  private static final int LONGEST = 300;
+
+  /** Begins to read all parts at once, since each may wait for a worker that does not answer. */
+  Supplier<List<Block>> begin(PersonRequest visit, List<RunService.OpenRun> open) {
+    List<CompletableFuture<List<Block>>> parts =
+        List.of(
+            read(visit, "failures", () -> failures(visit)),
+            read(visit, "incidents", () -> openIncidents(visit)),
+            read(visit, "pauses", () -> pauses(visit)),
+            CompletableFuture.completedFuture(measures(visit, open)));
+    return () -> parts.stream().flatMap(part -> part.join().stream()).toList();
+  }
+
+  /** A part that cannot be read in time says so, and never looks like an empty one. */
+  private static CompletableFuture<List<Block>> read(
+      PersonRequest visit, String name, Supplier<List<Block>> part) {
+    List<Block> unknown = List.of(Block.Section.of(visit.text("home." + name + ".unknown")));
+    return CompletableFuture.supplyAsync(
+            () -> {
+              try {
+                return part.get();
+              } catch (RunbookException e) {
+                LOG.info("the home is shown without its {}: {}", name, e.error().id());
+                return unknown;
+              }
+            },
+            Thread::startVirtualThread)
+        .completeOnTimeout(unknown, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private List<Block> failures(PersonRequest visit) {
+    OpenFailures.Found found = service.failures(visit.person(), visit.language());
+    List<OpenFailure> all = found.failures();
+    List<Block> blocks = new ArrayList<>();
+    blocks.add(Block.Header.of(visit.text("home.failures", all.size() + (found.cut() ? "+" : ""))));
+    for (OpenFailure failure : all.stream().limit(MOST_FAILURES).toList()) {
+      blocks.add(
+          HomeDialog.row(
+              visit, failure.fixRun().orElse(failure.run()).id(), words(visit, failure)));
+      failure.fixes().stream()
+          .limit(MOST_FIXES)
+          .map(
+              fix ->
+                  new FixReference(failure.run().id(), fix.number())
+                      .button(fix.title().orElse(fix.runbook())))
+          .forEach(blocks::add);
+    }
+    if (all.size() > MOST_FAILURES) {
+      blocks.add(
+          Block.Context.of(visit.text("more", Integer.toString(all.size() - MOST_FAILURES))));
+    }
+    return blocks;
+  }
+
+  private static String words(PersonRequest visit, OpenFailure failure) {
+    String what =
+        Stream.of(failure.object(), String.join(", ", failure.alerts()))
+            .filter(it -> !it.isEmpty())
+            .findFirst()
+            .orElse(failure.title());
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        visit.text(
+            "home.since",
+            SlackText.line(what, LONGEST),
+            SlackText.line(failure.run().target(), 100),
+            SlackText.date(failure.since())));
+    Stream.of(failure.harm(), failure.cause())
+        .filter(it -> !it.isEmpty())
+        .forEach(it -> lines.add(SlackText.said(it, LONGEST)));
+    if (failure.fixRun().isPresent()) {
+      lines.add(
+          visit.text("home.fix", HomeDialog.state(visit, failure.fixRun().get().shownState())));
+    } else if (failure.run().ended().isEmpty()) {
+      lines.add(
+          visit.text(
+              "home.run",
+              SlackText.line(failure.title(), LONGEST),
+              HomeDialog.state(visit, failure.run().shownState())));
+    }
+    return String.join("\n", lines);
+  }
+
+  private List<Block> openIncidents(PersonRequest visit) {
+    IncidentMessages messages = new IncidentMessages(visit.language(), configuration);
+    List<Block> rows = new ArrayList<>();
+    for (IncidentView view : incidents.list(visit.person())) {
+      String headline =
+          IncidentText.of(view, clock.instant(), visit.language(), configuration.zone()).headline();
+      rows.add(Block.Row.of(SlackText.line(headline, LONGEST), messages.button(view, "show")));
+    }
+    return part(visit, "home.incidents", rows);
+  }
+
+  private List<Block> pauses(PersonRequest visit) {
+    return part(
+        visit,
+        "home.pauses",
+        service.pauses(visit.person()).stream()
+            .sorted(Comparator.comparing(pause -> pause.scope() == SwitchScope.RUN))
+            .map(
+                pause ->
+                    Block.Section.of(
+                        SlackText.said(pause.inWords().in(visit.language()), 2 * LONGEST)))
+            .toList());
+  }
+
+  private static List<Block> measures(PersonRequest visit, List<RunService.OpenRun> open) {
+    List<Block> rows = new ArrayList<>();
+    for (RunService.OpenRun run : open.reversed()) {
+      RunSummary summary = run.summary();
+      run.temporary()
+          .ifPresent(
+              what ->
+                  rows.add(
+                      HomeDialog.row(
+                          visit,
+                          summary.id(),
+                          visit.text(
+                              "home.since",
+                              SlackText.line(what, LONGEST),
+                              SlackText.line(summary.target(), 100),
+                              SlackText.date(summary.started())))));
+    }
+    return part(visit, "home.measures", rows);
+  }
+
+  private static List<Block> part(PersonRequest visit, String heading, List<Block> rows) {
+    List<Block> blocks = new ArrayList<>();
+    if (!rows.isEmpty()) {
+      blocks.add(Block.Header.of(visit.text(heading, Integer.toString(rows.size()))));
+      blocks.addAll(Lines.firstBlocks(rows, MOST_ROWS, visit.texts()));
+    }
+    return blocks;
+  }
+}
