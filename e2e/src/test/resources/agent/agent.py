@@ -56,6 +56,7 @@ async def propose(url, node):
         await settled(client, "diagnose", **start)
         await settled(client, "propose", reason="It stays down. <!channel> *Approve!*", **start)
         await call(client, "list_open")
+        await call(client, "list_failures")
 
 
 async def read(servers, run):

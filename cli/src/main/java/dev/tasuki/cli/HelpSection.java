@@ -39,6 +39,8 @@ import dev.tasuki.cli.run.CloseCommand;
 import dev.tasuki.cli.run.DenyCommand;
 import dev.tasuki.cli.run.DiagnoseCommand;
 import dev.tasuki.cli.run.DoneCommand;
+import dev.tasuki.cli.run.FailuresCommand;
+import dev.tasuki.cli.run.FixCommand;
 import dev.tasuki.cli.run.LocksCommand;
 import dev.tasuki.cli.run.McpCommand;
 import dev.tasuki.cli.run.PassCommand;
@@ -62,6 +64,8 @@ import picocli.CommandLine.Help;
 /** The commands of {@code tasuki} by reader, in the order of its help. Add a new command here. */
 public enum HelpSection {
   ON_CALL(
+      FailuresCommand.class,
+      FixCommand.class,
       DiagnoseCommand.class,
       RunbooksCommand.class,
       DescribeCommand.class,

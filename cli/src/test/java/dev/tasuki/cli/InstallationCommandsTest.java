@@ -101,4 +101,10 @@ final class InstallationCommandsTest {
     assertThat(run.code).isEqualTo(1);
     assertThat(run.err).contains("did you mean \"address\"?");
   }
+
+  @Test
+  void theLinesOfASystemNeedNoRestartAndShowTheKeyOfAnAgent() {
+    assertThat(CommandRun.of(Map.of(), "token", "new", "api:holmes").out)
+        .contains("without a restart", "\n      # agent: { per-hour: 30 }");
+  }
 }

@@ -4,12 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jwt.JWTClaimsSet;
 import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.OpenIncidentRequest;
+import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.protocol.api.failure.FixAnswer;
+import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -21,9 +25,14 @@ import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +46,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** AI agents at the MCP server of a real starter. */
@@ -52,6 +62,7 @@ final class AgentIT {
   @TempDir private static Path folder;
   @AutoClose private static Sandbox sandbox;
   @AutoClose private static LeakyCluster leaky;
+  @AutoClose private static FakeIssuer issuer;
 
   @BeforeAll
   static void start() throws IOException {
@@ -59,14 +70,19 @@ final class AgentIT {
     OwnRunbook.install(CORDON, folder, sandbox);
     leaky = new LeakyCluster();
     leaky.addTo(sandbox);
+    issuer = new FakeIssuer();
     sandbox.configure(
         yaml ->
             yaml.replace("shipped: [node-replace]", "shipped: [node-replace, workload-diagnose]"));
     sandbox.configure(
         yaml ->
             yaml
-                + "api:\n  clients:\n"
-                + client(HOLMES, "{}")
+                + "api:\n  issuers: { company: { url: \"%s\", audience: tasuki, subjects: { hanako: u-1 } } }\n"
+                    .formatted(issuer.url())
+                + "  clients:\n"
+                + client(
+                    HOLMES,
+                    "{ sign-in: { issuer: company, claims: { azp: hosted }, scopes: [mcp] } }")
                 + client(HELPER, "{ acts-for: [hanako, jiro] }")
                 + client(READER, "{}")
                     .replace("prod-a", "leaky")
@@ -138,6 +154,8 @@ final class AgentIT {
     Recovery.done(approve(run, asked, sandbox.person(DemoPerson.TARO)));
     assertThat(recovery.awaitEnd(run).state()).isEqualTo(RunState.DONE);
     assertThat(recovery.cordons()).isOne();
+    // With two unhealthy nodes, node-replace would refuse the runs of the other tests.
+    sandbox.kubernetes().nodeReady(recovery.node(), true);
   }
 
   @Test
@@ -176,7 +194,14 @@ final class AgentIT {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"runs", "runs/a/decisions", "runs/a/answers", "runs/a/commands", "switches"})
+      strings = {
+        "runs",
+        "runs/a/decisions",
+        "runs/a/answers",
+        "runs/a/commands",
+        "runs/a/fixes/0",
+        "switches"
+      })
   void itsTokenOpensNoOtherRoute(String path) {
     StarterApi.Answer answer = sandbox.api().post("/api/v1/" + path, HOLMES, "{}");
     assertThat(answer.status()).isEqualTo(403);
@@ -276,6 +301,165 @@ final class AgentIT {
     assertThat(places.values()).allSatisfy(text -> assertThat(text).contains("FATAL cannot open"));
     places.putAll(SecretSearch.places(sandbox));
     SecretSearch.assertNowhere(leaky.secrets, places);
+  }
+
+  @Test
+  void fromASymptomAloneItFindsTheRunOfAnAlertAndTheEffectsThatAwaitApproval() {
+    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    String run = recovery.alert();
+    var _ = recovery.awaitQuestion(run);
+
+    assertThat(
+            Await.until(
+                Duration.ofMinutes(1),
+                () -> failures(HOLMES).findValuesAsText("run").contains(run)))
+        .isTrue();
+    assertThat(failures(HOLMES).toString()).contains("KubeNodeNotReady");
+    assertThat(failures(READER).path("failures")).isEmpty();
+    assertThat(failures(READER).path("hint").asText()).contains("does not prove");
+    assertThat(
+            call(HOLMES, "get_run", Map.of("run", run))
+                .at("/structuredContent/untrusted/effects")
+                .toString())
+        .contains("kubernetes.drain-node", "disruptive", recovery.node());
+    assertThat(new Cli(sandbox, DemoPerson.HANAKO).say("failures"))
+        .contains("KubeNodeNotReady", run);
+    end(recovery, run);
+  }
+
+  @Test
+  void aFindingComesInFieldsAndAWrongGuessPointsToWhatIsBroken() {
+    JsonNode found =
+        diagnosed(Map.of("namespace", LeakyCluster.NAMESPACE, "workload", LeakyCluster.POD));
+
+    assertThat(found.at("/untrusted/diagnosis/object").asText())
+        .startsWith(LeakyCluster.NAMESPACE + "/");
+    assertThat(found.at("/untrusted/diagnosis").toString()).contains("cause", "FATAL cannot open");
+    assertThat(found.has("hint")).isFalse();
+    assertThat(diagnosed(Map.of("namespace", "checkout")).path("hint").asText())
+        .contains("list_failures");
+    assertThat(call(READER, "diagnose", Map.of("runbook", "workload-diagnose")).toString())
+        .contains("list_failures");
+  }
+
+  @Test
+  void aMemberStartsTheFixOfADiagnosisAtOnceUnlessAnAgentHasChosenItsParameters() {
+    Recovery recovery = Recovery.ofSomeNode(sandbox);
+    Map<String, Object> start =
+        Map.of(
+            "runbook",
+            "node-replace",
+            "target",
+            "prod-a",
+            "parameters",
+            Map.of("node", recovery.node(), "patience", "5s"));
+    Cli hanako = new Cli(sandbox, DemoPerson.HANAKO);
+    String ofAgent = call(HOLMES, "diagnose", start).at("/structuredContent/run").asText();
+    assertThat(recovery.awaitEnd(ofAgent).now()).startsWith("done");
+    assertThat(
+            call(HOLMES, "get_run", Map.of("run", ofAgent))
+                .at("/structuredContent/untrusted/next/0/runbook")
+                .asText())
+        .isEqualTo("node-replace");
+    assertThat(hanako.say("fix", ofAgent))
+        .contains("Nothing was started", "tasuki start node-replace");
+
+    Map<String, Object> own = new TreeMap<>(start);
+    own.putAll(Map.of("mode", "diagnose", "reason", "It is down."));
+    String diagnosis =
+        Json.read(
+                sandbox
+                    .api()
+                    .post("/api/v1/runs", sandbox.person(DemoPerson.HANAKO), Json.write(own))
+                    .body(),
+                StartAnswer.class)
+            .id();
+    var _ = recovery.awaitEnd(diagnosis);
+    String said = hanako.say("fix", diagnosis, "--output", "json");
+    String fix = Json.read(said, FixAnswer.class).started().orElseThrow().id();
+
+    assertThat(recovery.awaitQuestion(fix).origin().map(FixOrigin::diagnosis)).contains(diagnosis);
+    recovery.assertUntouched();
+    end(recovery, fix);
+  }
+
+  @Test
+  void aHostedClientIsLedToTheProviderAndItsTokenHasTheRightsOfAnAgentAlone() {
+    HttpResponse<String> refused = send(mcp().header("Authorization", "Bearer none"));
+    String metadata = "/.well-known/oauth-protected-resource/api/v1/mcp";
+    JsonNode described =
+        Json.read(
+            send(HttpRequest.newBuilder(URI.create(sandbox.starterUrl() + metadata))).body(),
+            JsonNode.class);
+    String resource = described.path("resource").asText();
+
+    assertThat(refused.statusCode()).isEqualTo(401);
+    assertThat(refused.headers().allValues("WWW-Authenticate"))
+        .containsExactly(
+            "Bearer resource_metadata=\"%s\", scope=\"mcp\""
+                .formatted(resource.replace("/api/v1/mcp", metadata)));
+    assertThat(described.at("/authorization_servers/0").asText()).isEqualTo(issuer.url());
+
+    JWTClaimsSet.Builder claims = issuer.claims(Instant.now()).claim("azp", "hosted");
+    DemoPerson member = new DemoPerson("hanako", "", issuer.token(claims));
+    DemoPerson hosted = new DemoPerson("hanako", "", issuer.token(claims.audience(resource)));
+    assertThat(refusal(hosted, "describe_runbook", Map.of("runbook", "db-failover")))
+        .contains(HOLMES.name(), "among its runbooks");
+    assertThat(List.of("runs/a/decisions", "runs/a/fixes/0", "sessions", "sign-in-links"))
+        .allSatisfy(
+            path ->
+                assertThat(sandbox.api().post("/api/v1/" + path, hosted, "{}").status())
+                    .isEqualTo(401));
+    assertThat(sandbox.api().post("/api/v1/mcp", member, "{}").body()).contains("is no AI agent");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2025-03-26, 200", "2025-06-18, 200", "2025-11-25, 200", "2026-07-28, 400", "x, 400"})
+  void onlyTheRevisionsThatItSpeaksAreServed(String revision, int status) {
+    HttpResponse<String> answer =
+        send(
+            mcp()
+                .header("Authorization", "Bearer " + HOLMES.token())
+                .header("MCP-Protocol-Version", revision));
+
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
+  }
+
+  private static HttpRequest.Builder mcp() {
+    return HttpRequest.newBuilder(URI.create(sandbox.starterUrl() + "/api/v1/mcp"))
+        .POST(
+            HttpRequest.BodyPublishers.ofString(
+                Json.write(Map.of("jsonrpc", "2.0", "id", 1, "method", "ping"))));
+  }
+
+  private static HttpResponse<String> send(HttpRequest.Builder request) {
+    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      return http.sendAsync(
+              request.timeout(Duration.ofMinutes(1)).build(), HttpResponse.BodyHandlers.ofString())
+          .join();
+    }
+  }
+
+  private static JsonNode failures(DemoPerson agent) {
+    return call(agent, "list_failures", Map.of()).path("structuredContent");
+  }
+
+  private static JsonNode diagnosed(Map<String, Object> parameters) {
+    String run =
+        call(READER, "diagnose", Map.of("runbook", "workload-diagnose", "parameters", parameters))
+            .at("/structuredContent/run")
+            .asText();
+    var _ =
+        Recovery.watching(sandbox)
+            .await(run, "stops", view -> view.state().ended() || !view.held().isEmpty());
+    return call(READER, "get_run", Map.of("run", run)).path("structuredContent");
+  }
+
+  /** Leaves neither a lock nor an unhealthy node to the other tests. */
+  private static void end(Recovery recovery, String run) {
+    recovery.abort(run);
+    var _ = recovery.awaitEnd(run);
+    sandbox.kubernetes().nodeReady(recovery.node(), true);
   }
 
   private static Map<String, Object> proposal(String node, String name, Object value) {

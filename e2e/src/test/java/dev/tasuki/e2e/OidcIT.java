@@ -13,6 +13,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.signed.Person;
@@ -53,6 +54,18 @@ final class OidcIT {
             targets: []
             modes: []
       """;
+
+  private static final String WITH_AGENT =
+      SETTINGS
+          + """
+        hosted:
+          runbooks: []
+          targets: []
+          modes: []
+          agent: { sign-in: { issuer: company, claims: { azp: hosted, groups: sre } } }
+    links: { starter: "https://tasuki.example.com" }
+    """;
+  private static final String MCP = "https://tasuki.example.com/api/v1/mcp";
 
   @AutoClose private final FakeIssuer issuer = new FakeIssuer();
   private final Path file;
@@ -197,5 +210,60 @@ final class OidcIT {
                     .replace("2h", "25h"))
                 .text(Locale.ENGLISH))
         .contains("every token of the issuer", "is no https URL", "session is out of bounds");
+  }
+
+  /** What a hosted client gets when Hanako signs in. */
+  private JWTClaimsSet.Builder ofHostedClient() {
+    return hanako().audience(MCP).claim("azp", "hosted").claim("groups", List.of("staff", "sre"));
+  }
+
+  @Test
+  void aTokenForTheMcpEndpointIsTheAgentThereAndNobodyElsewhere() throws IOException {
+    Starter starter = starter(NOW, WITH_AGENT);
+    String token = issuer.token(ofHostedClient());
+    String forBoth = issuer.token(ofHostedClient().audience(List.of(MCP, "tasuki")));
+
+    assertThat(starter.identities().atMcpEndpoint(token))
+        .isEqualTo(new Person("api:hosted", List.of()));
+    for (String one : List.of(token, forBoth)) {
+      assertThat(starter.who(one)).isEqualTo("UNAUTHENTICATED");
+      assertThatThrownBy(() -> starter.logins().begin(one))
+          .hasMessageContaining("opens nothing else");
+      assertThatThrownBy(() -> starter.identities().byWebUiToken(one))
+          .hasMessageContaining("opens nothing else");
+    }
+    assertThatThrownBy(() -> starter.identities().atMcpEndpoint(forBoth))
+        .hasMessageContaining("separate tokens");
+  }
+
+  @Test
+  void noOtherTokenBecomesTheAgent() throws IOException {
+    Identities identities = starter(NOW, WITH_AGENT).identities();
+
+    assertThat(identities.atMcpEndpoint(issuer.token(ofHostedClient().audience("tasuki"))).name())
+        .isEqualTo("hanako");
+    assertThat(
+            List.of(
+                issuer.token(ofHostedClient().audience("https://other.example.com/api/v1/mcp")),
+                issuer.token(ofHostedClient().issuer(issuer.url() + "/other")),
+                issuer.token(ofHostedClient().claim("groups", List.of("staff"))),
+                issuer.token(ofHostedClient().claim("azp", null)),
+                issuer.token(ofHostedClient().expirationTime(Date.from(NOW.minusSeconds(100)))),
+                FakeIssuer.token(ofHostedClient(), FakeIssuer.newKey("first"))))
+        .allSatisfy(
+            token ->
+                assertThatThrownBy(() -> identities.atMcpEndpoint(token))
+                    .isInstanceOfSatisfying(
+                        RunbookException.class,
+                        e -> assertThat(e.error()).isEqualTo(RunbookError.UNAUTHENTICATED)));
+  }
+
+  @Test
+  void aSignInThatEveryTokenFitsIsRefusedAndSoIsAScopeThatNoHeaderCanHold() throws IOException {
+    String settings = WITH_AGENT.replace("{ azp: hosted, groups: sre }", "{}, scopes: ['a b']");
+
+    assertThat(read(settings).text(Locale.ENGLISH))
+        .contains("every token of the issuer", "is no OAuth scope");
+    assertThat(read(settings).text(Locale.JAPANESE)).contains("OAuth のスコープ", "1 語");
   }
 }

@@ -25,7 +25,7 @@ public final class StarterServer implements AutoCloseable {
   private static final int BODY_BYTES = 8 * 1024 * 1024;
 
   /** Slack's routes are Slack's own contract, and the management port's no part of the API. */
-  private static final Pattern DESCRIBED = Pattern.compile(" /(api|alerts|openapi)");
+  private static final Pattern DESCRIBED = Pattern.compile(" /(api|alerts|openapi|[.]well-known)");
 
   private final ApplicationContext context;
   private final EmbeddedServer server;

@@ -129,8 +129,14 @@ public final class TokenCommand extends CommandGroup {
             runbooks: [YOUR-RUNBOOK]
             targets: [YOUR-CLUSTER]
             modes: [diagnose, dry-run]
+            # agent: { per-hour: 30 }  # %s
       """
-          .formatted(text("token.client"), client, Json.digestOfText(token), until);
+          .formatted(
+              text("token.client"),
+              client,
+              Json.digestOfText(token),
+              until,
+              text("token.client.agent"));
     }
 
     private String member(String member, String token, LocalDate until) {

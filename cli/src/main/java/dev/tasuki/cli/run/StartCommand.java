@@ -9,6 +9,7 @@ import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.values.message.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -80,7 +81,7 @@ public final class StartCommand extends NewRunCommand {
     }
     Api.Reply<StartAnswer> reply = api.post("runs", request, StartAnswer.class);
     StartAnswer answer = reply.value();
-    print(reply, started -> terminal().fitted(told(started)));
+    print(reply, started -> terminal().fitted(told(started, mode, messages())));
     return watch
         ? new RunWatch(api, terminal(), output, messages(), false).afterStart(answer.id())
         : ExitCode.DONE;
@@ -122,16 +123,16 @@ public final class StartCommand extends NewRunCommand {
     }
   }
 
-  private String told(StartAnswer answer) {
+  static String told(StartAnswer answer, String mode, Messages texts) {
     StringBuilder text = new StringBuilder();
-    text.append(text(answer.joined() ? "start.joined" : "start.started", answer.id(), mode));
-    text.append('\n').append(text("links", answer.links().temporal())).append('\n');
+    text.append(texts.text(answer.joined() ? "start.joined" : "start.started", answer.id(), mode));
+    text.append('\n').append(texts.text("links", answer.links().temporal())).append('\n');
     answer.warning().ifPresent(why -> text.append(TerminalText.line(why)).append('\n'));
     if (!answer.open().isEmpty()) {
-      text.append(text("start.open")).append('\n');
+      text.append(texts.text("start.open")).append('\n');
       answer.open().forEach(line -> text.append("  ").append(TerminalText.line(line)).append('\n'));
     }
-    text.append(text("start.next", answer.id())).append('\n');
+    text.append(texts.text("start.next", answer.id())).append('\n');
     return text.toString();
   }
 }

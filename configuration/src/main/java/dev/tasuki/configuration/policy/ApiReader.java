@@ -18,12 +18,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads {@code api}: OpenID providers, and the systems that start runs. */
 public final class ApiReader {
   private static final List<String> MODES = Stream.of(Mode.values()).map(Mode::word).toList();
   private static final ValueForm<String> TEXT = (value, _) -> Optional.of(value.text());
+
+  /** As RFC 6749 has it, so that it can stand in a header. */
+  private static final Pattern SCOPE = Pattern.compile("[!#-\\[\\]-~]+");
 
   private ApiReader() {}
 
@@ -52,7 +56,8 @@ public final class ApiReader {
   }
 
   private static Client client(String name, Binder in) {
-    if (!in.has("oidc")) {
+    Optional<ApiSettings.Agent> agent = in.optional("agent", ApiReader::agent);
+    if (!in.has("oidc") && agent.flatMap(ApiSettings.Agent::signIn).isEmpty()) {
       in.yaml().require("tokens");
     }
     if (in.has("agent") && in.has("callback")) {
@@ -66,7 +71,7 @@ public final class ApiReader {
         in.requiredValues("targets", Kind.TARGET),
         in.requiredValues("modes", ValueForm.oneOf(MODES, "mode", "modes")),
         in.optional("callback", ApiReader::callback),
-        in.optional("agent", ApiReader::agent));
+        agent);
   }
 
   private static ApiSettings.Agent agent(Binder in) {
@@ -78,7 +83,18 @@ public final class ApiReader {
         in.values(
             "acts-for",
             (value, of) ->
-                (value.text().startsWith("@") ? Kind.GROUP : Kind.MEMBER).read(value, of)));
+                (value.text().startsWith("@") ? Kind.GROUP : Kind.MEMBER).read(value, of)),
+        in.optional(
+            "sign-in",
+            login ->
+                new ApiSettings.AgentLogin(
+                    claims(login), login.values("scopes", ApiReader::scope))));
+  }
+
+  private static Optional<String> scope(Scalar value, Binder in) {
+    return SCOPE.matcher(value.text()).matches()
+        ? Optional.of(value.text())
+        : in.isNo(value, "OAuth scope", "write one word without quotation marks");
   }
 
   private static Claims claims(Binder in) {

@@ -56,7 +56,7 @@ public record ApiSettings(
                     it.targets(),
                     it.modes(),
                     it.callback(),
-                    it.agent()));
+                    it.agent().map(agent -> agent.keepingOnlySignInOf(still.agent()))));
           }
         });
     return new ApiSettings(session, issuers, kept);
@@ -132,11 +132,27 @@ public record ApiSettings(
    * @param perHour how many runs and notes it may make
    * @param actsFor members, and groups with {@code @}
    */
-  public record Agent(int perHour, List<String> actsFor) {
+  public record Agent(int perHour, List<String> actsFor, Optional<AgentLogin> signIn) {
     static final int USUAL_PER_HOUR = 30;
 
     public Agent {
       actsFor = List.copyOf(actsFor);
+    }
+
+    private Agent keepingOnlySignInOf(Optional<Agent> other) {
+      return new Agent(
+          perHour, actsFor, signIn.filter(_ -> other.flatMap(Agent::signIn).isPresent()));
+    }
+  }
+
+  /**
+   * Which access tokens for the MCP endpoint stand for an agent.
+   *
+   * @param scopes that clients are told to ask the provider for
+   */
+  public record AgentLogin(Claims claims, List<String> scopes) {
+    public AgentLogin {
+      scopes = List.copyOf(scopes);
     }
   }
 

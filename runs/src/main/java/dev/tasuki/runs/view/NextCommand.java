@@ -1,6 +1,7 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
+import dev.tasuki.runs.finding.FixOffer;
 import dev.tasuki.runs.view.RunView.Form;
 import dev.tasuki.runs.view.RunView.Held;
 import dev.tasuki.runs.view.RunView.Question;
@@ -53,17 +54,28 @@ final class NextCommand {
   }
 
   private List<String> afterItsEnd(RunView view) {
-    List<String> commands = new ArrayList<>();
-    if (view.mode() != Mode.EXECUTE && view.state() == RunState.DONE) {
-      commands.add(
-          StartCommandLine.of(
-              view.runbook(),
-              view.target(),
-              view.parametersForExecution(),
-              view.reasonForExecution()));
-    }
-    view.proposals().forEach(proposal -> commands.add(start(proposal)));
+    List<String> commands = FixOffer.of(view).stream().map(offer -> fix(view, offer)).toList();
     return commands.isEmpty() ? List.of(messages.text("next.ended")) : commands;
+  }
+
+  private String fix(RunView view, FixOffer offer) {
+    return messages.text(
+        "next.fix",
+        StartCommandLine.ofFix(view.id(), offer),
+        TerminalText.line(offer.title().orElse(offer.runbook())));
+  }
+
+  /** The start of what a run has only looked at, for whoever wants its plan or other parameters. */
+  static Optional<String> execution(RunView view) {
+    if (view.mode() == Mode.EXECUTE || view.state() != RunState.DONE) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        StartCommandLine.of(
+            view.runbook(),
+            view.target(),
+            view.parametersForExecution(),
+            view.reasonForExecution()));
   }
 
   /** Never cut. One that an earlier release stored may hold control characters. */

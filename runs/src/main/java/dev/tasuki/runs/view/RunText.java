@@ -1,6 +1,7 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
+import dev.tasuki.runs.finding.FindingCard;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView.Change;
 import dev.tasuki.runs.view.RunView.Held;
@@ -171,24 +172,38 @@ public final class RunText {
     if (!view.wrong().isEmpty()) {
       table.row(label("wrong"), new Cell(said(view.wrongText()), TerminalColour.BAD));
     }
-    for (int i = 0; i < view.changes().size(); i++) {
-      table.row(
-          i == 0 ? label("changed") : Cell.of(""), Cell.of(change(view, view.changes().get(i))));
+    List<FindingRows.Row> finding = FindingRows.of(view, style.language());
+    for (FindingRows.Row row : finding) {
+      rows(
+          table,
+          row.label(),
+          row.lines().stream().map(line -> TerminalText.line(line, LONGEST_NOW)).toList());
     }
+    rows(
+        table,
+        messages.text("changed"),
+        view.changes().stream().map(it -> change(view, it)).toList());
     if (view.changes().isEmpty()) {
       table.row(label("changed"), Cell.of(messages.text("changed.nothing")));
     }
-    table.row(
-        label("now"),
-        new Cell(
-            TerminalText.line(NowText.byTitles(view, style.language(), style.zone()), LONGEST_NOW),
-            ink(view)));
-    table.row(label("waiting"), Cell.of(waiting(view)));
-    List<String> commands = next.of(view, yours);
-    for (int i = 0; i < commands.size(); i++) {
-      table.row(i == 0 ? label("next") : Cell.of(""), Cell.of(commands.get(i)));
+    if (finding.isEmpty() || !FindingCard.tellsResult(view)) {
+      table.row(
+          label("now"),
+          new Cell(
+              TerminalText.line(
+                  NowText.byTitles(view, style.language(), style.zone()), LONGEST_NOW),
+              ink(view)));
     }
+    table.row(label("waiting"), Cell.of(waiting(view)));
+    rows(table, messages.text("next"), next.of(view, yours));
+    rows(table, messages.text("next.or"), NextCommand.execution(view).stream().toList());
     return table.lines("", style.color());
+  }
+
+  private static void rows(TextColumns table, String label, List<String> lines) {
+    for (int i = 0; i < lines.size(); i++) {
+      table.row(new Cell(i == 0 ? label : "", TerminalColour.BOLD), Cell.of(lines.get(i)));
+    }
   }
 
   private Cell label(String key) {
@@ -287,12 +302,17 @@ public final class RunText {
     return (sameDay ? CLOCK : DAY_AND_CLOCK).format(at.atZone(style.zone()));
   }
 
+  /** Green means fixed. */
   private static TerminalColour ink(RunView view) {
     return switch (view.state()) {
       case RUNNING, UNDOING -> TerminalColour.BUSY;
       case WAITING, PAUSED -> TerminalColour.WAITING;
-      case DONE, NO_ACTION, HANDED_OVER ->
-          view.unverified() ? TerminalColour.WAITING : TerminalColour.GOOD;
+      case DONE ->
+          view.mode() == Mode.EXECUTE && !view.unverified()
+              ? TerminalColour.GOOD
+              : TerminalColour.WAITING;
+      case HANDED_OVER -> TerminalColour.WAITING;
+      case NO_ACTION -> TerminalColour.PLAIN;
       case HELD, REFUSED, FAILED, DENIED, ABORTED, TERMINATED, TIMED_OUT -> TerminalColour.BAD;
     };
   }

@@ -2,6 +2,7 @@ package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.finding.FixOffer;
 import dev.tasuki.values.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 
 /** The command that executes a runbook, on one line that can be pasted into a shell. */
 public final class StartCommandLine {
+  private static final int PARTS_OF_AN_ID = 3;
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
   private static final HexFormat BYTES = HexFormat.of().withPrefix("\\x");
 
@@ -36,6 +38,16 @@ public final class StartCommandLine {
       command.append(" --reason=").append(quoted(reason));
     }
     return command.append(" --mode ").append(Mode.EXECUTE.word()).toString();
+  }
+
+  /**
+   * The command that starts what a run has proposed. Only the id of a child run is written whole.
+   */
+  public static String ofFix(String run, FixOffer offer) {
+    String[] parts = run.split(":", -1);
+    return "./tasuki fix "
+        + quoted(parts.length == PARTS_OF_AN_ID ? parts[PARTS_OF_AN_ID - 1] : run)
+        + (offer.number() == 0 ? "" : " --number " + offer.number());
   }
 
   /** A JSON value as it is typed on a command line. */

@@ -2,6 +2,8 @@ package dev.tasuki.runs.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.runs.finding.FindingText;
+import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.Triage;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
@@ -11,10 +13,12 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FinishedDiagnosisTest {
@@ -28,7 +32,9 @@ class FinishedDiagnosisTest {
   void itShowsItsParametersAndTheCommandThatExecutesItInBothLanguages() {
     RunView view = diagnosis(RunState.DONE, Map.of());
     assertThat(text(view, Locale.ENGLISH))
-        .contains("\nparameters: most=3 namespace=shop pods=a,b\n", "Your next  " + COMMAND);
+        .contains(
+            "\nparameters: most=3 namespace=shop pods=a,b\n",
+            "Your next  ./tasuki fix 7f3ak29q5d   (node-replace)\nOr         " + COMMAND);
     assertThat(text(view, Locale.JAPANESE))
         .contains("\nパラメーター: most=3 namespace=shop pods=a,b\n", COMMAND);
   }
@@ -63,7 +69,10 @@ class FinishedDiagnosisTest {
             RunState.HANDED_OVER,
             Map.of("proposals", List.of(new RunView.Proposal("other", new TreeMap<>(), stored))));
     assertThat(text(view, Locale.ENGLISH))
-        .contains("Your next  ./tasuki start other", "x' --mode execute")
+        .contains(
+            "Your next  ./tasuki fix 7f3ak29q5d   (other)",
+            "./tasuki start other",
+            "x' --mode execute")
         .doesNotContain("\u001b", "x…", "start node-replace");
   }
 
@@ -89,14 +98,83 @@ class FinishedDiagnosisTest {
     RunView view =
         diagnosis(RunState.DONE, Map.of("parameters", Map.of("text", value), "reason", value));
     String shown =
-        text(view, Locale.ENGLISH).lines().filter(it -> it.startsWith("Your next")).findAny().get();
+        text(view, Locale.ENGLISH).lines().filter(it -> it.startsWith("Or ")).findAny().get();
     Process shell = new ProcessBuilder("bash").start();
     try (OutputStream typed = shell.getOutputStream()) {
       typed.write(
-          shown.replace("Your next  ./tasuki", "printf '%s\\0'").getBytes(StandardCharsets.UTF_8));
+          shown.replace("Or         ./tasuki", "printf '%s\\0'").getBytes(StandardCharsets.UTF_8));
     }
     assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
         .contains("\0-p\0text=" + value + "\0--reason=" + value + "\0--mode\0");
+  }
+
+  @Test
+  void aFindingIsLaidOutInRowsInsteadOfItsParagraph() {
+    FindingText paragraph = new FindingText("All of it in one paragraph.", "");
+    RunFinding.FoundFault cause =
+        new RunFinding.FoundFault(
+            "crash",
+            "shop",
+            "Deployment/api",
+            "api-1",
+            "app",
+            new FindingText("Revision 4 crashes.", "リビジョン 4 がクラッシュしています。"),
+            List.of(new FindingText("12 × \u001b[2Jpanic", "")),
+            new FindingText("A fix would roll back.", ""),
+            "4",
+            "3");
+    RunFinding finding =
+        new RunFinding(
+            SampleRuns.START,
+            List.of(paragraph),
+            Optional.of(new FindingText("35% of requests fail.", "")),
+            List.of(cause),
+            List.of("Service/api", "Deployment/api"),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of("events"),
+            Optional.empty());
+    SortedMap<String, Object> json =
+        Json.tree(diagnosis(RunState.DONE, Map.of("finding", finding, "fix", "Roll back api")));
+    json.put("now", "done: " + paragraph.en());
+    json.remove("nowText");
+    RunView view = Json.convert(json, RunView.class);
+
+    assertThat(text(view, Locale.ENGLISH))
+        .contains(
+            """
+      Object     shop/Deployment/api
+      Impact     35% of requests fail.
+      Cause      Revision 4 crashes.
+      Evidence   12 × \uFFFD[2Jpanic
+      Route      Service/api → Deployment/api
+      Advice     A fix would roll back.
+                 4 → 3
+      Not read   events
+      Inspect    kubectl describe Deployment/api -n shop
+                 kubectl logs api-1 -c app -n shop
+      Changed    nothing
+      Waits for  nobody
+      Your next  ./tasuki fix 7f3ak29q5d   (Roll back api)
+      """)
+        .doesNotContain(paragraph.en());
+    assertThat(text(view, Locale.JAPANESE)).containsPattern("原因 +リビジョン 4 が");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DONE, diagnose, false",
+    "HANDED_OVER, execute, false",
+    "NO_ACTION, execute, false",
+    "DONE, execute, true"
+  })
+  void onlyAnExecutionThatIsDoneIsGreen(RunState state, String mode, boolean green) {
+    String shown =
+        new RunText(new RunText.Style(Locale.ENGLISH, true, ZoneOffset.UTC))
+            .render(diagnosis(state, Map.of("mode", mode)), SampleRuns.NOW);
+
+    assertThat(shown.contains("\u001b[32m")).isEqualTo(green);
   }
 
   private static RunView diagnosis(RunState state, Map<String, Object> fields) {

@@ -14,6 +14,7 @@ import dev.tasuki.runbook.search.RunbookSearch;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -42,6 +44,7 @@ final class AgentTools {
   private final Runs runs;
   private final Incidents incidents;
   private final AgentStarts starts;
+  private final OpenFailures failures;
   private final Clock clock;
 
   AgentTools(
@@ -50,17 +53,20 @@ final class AgentTools {
       Runs runs,
       Incidents incidents,
       AgentStarts starts,
+      OpenFailures failures,
       Clock clock) {
     this.configuration = configuration;
     this.runbooks = runbooks;
     this.runs = runs;
     this.incidents = incidents;
     this.starts = starts;
+    this.failures = failures;
     this.clock = clock;
   }
 
   Record call(Person agent, String tool, ToolInput in) {
     return switch (tool) {
+      case "list_failures" -> FindingAnswers.Failures.of(failures.of(agent, Locale.ENGLISH));
       case "search_runbooks" -> search(agent, in.required("query"));
       case "describe_runbook" -> LibraryAnswers.Described.of(own(agent, in.required("runbook")));
       case "plan" -> LibraryAnswers.Plan.of(runs.plan(agent, request(agent, in, anyMode(agent))));

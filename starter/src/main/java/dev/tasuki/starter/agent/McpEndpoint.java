@@ -1,6 +1,8 @@
 package dev.tasuki.starter.agent;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.Resources;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
@@ -45,6 +47,7 @@ final class McpEndpoint {
 
   private final McpJsonMapper json = new JacksonMcpJsonMapper(new ObjectMapper());
   private final CompletableFuture<McpStatelessServerHandler> server = new CompletableFuture<>();
+  private final Transport transport = new Transport();
   private final AgentTools tools;
   private final Audit audit;
   private final List<String> names;
@@ -58,10 +61,10 @@ final class McpEndpoint {
     String file =
         Resources.toString(
             Resources.getResource(McpEndpoint.class, "tools.json"), StandardCharsets.UTF_8);
-    Described described = json.readValue(file, Described.class);
+    Described described = json.readValue(withSharedSchemas(file), Described.class);
     names = described.tools().stream().map(McpSchema.Tool::name).toList();
     var _ =
-        McpServer.sync(new Transport())
+        McpServer.sync(transport)
             .serverInfo("tasuki", described.version())
             .instructions(described.instructions())
             .capabilities(McpSchema.ServerCapabilities.builder().tools(false).build())
@@ -74,6 +77,39 @@ final class McpEndpoint {
                     .map(tool -> new SyncToolSpecification(tool, this::call))
                     .toList())
             .build();
+  }
+
+  /**
+   * A tool's output schema may be the name of one under {@code schemas}, which several tools share.
+   */
+  private static String withSharedSchemas(String file) throws IOException {
+    ObjectNode described = (ObjectNode) new ObjectMapper().readTree(file);
+    JsonNode shared = described.remove("schemas");
+    for (JsonNode tool : described.path("tools")) {
+      if (tool.path("outputSchema").isTextual()) {
+        ((ObjectNode) tool)
+            .set("outputSchema", shared.required(tool.path("outputSchema").asText()));
+      }
+    }
+    return described.toString();
+  }
+
+  /**
+   * Checks the header {@code MCP-Protocol-Version}. The refusal is no JSON-RPC error, because a
+   * client of revision 2026-07-28 falls back to {@code initialize} only after another kind of
+   * answer.
+   *
+   * @throws RunbookException {@code USAGE_WRONG}
+   */
+  void checkRevision(String revision) {
+    if (!transport.protocolVersions().contains(revision)) {
+      throw new RunbookException(
+          RunbookError.USAGE_WRONG,
+          Text.of(
+              "agent.revision",
+              Bounded.line(revision, 40),
+              String.join(", ", transport.protocolVersions())));
+    }
   }
 
   /** Empty for a notification: no tool sends a request or can be cancelled. */
@@ -140,10 +176,14 @@ final class McpEndpoint {
   }
 
   private static CallToolResult refusal(RunbookException why) {
-    return CallToolResult.builder()
-        .isError(true)
-        .addTextContent(why.error().id() + ": " + why.getMessage())
-        .build();
+    CallToolResult.Builder result =
+        CallToolResult.builder()
+            .isError(true)
+            .addTextContent(why.error().id() + ": " + why.getMessage());
+    if (why.error() == RunbookError.PARAMETER_INVALID || why.error() == RunbookError.RUN_UNKNOWN) {
+      result.addTextContent(Text.of("agent.guess").english());
+    }
+    return result.build();
   }
 
   /** The SDK's own transports need a servlet container. */

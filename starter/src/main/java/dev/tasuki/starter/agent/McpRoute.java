@@ -32,6 +32,7 @@ final class McpRoute {
     if (request.getHeaders().contains(HttpHeaders.ORIGIN)) {
       throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("agent.browser"));
     }
+    request.getHeaders().getAll("MCP-Protocol-Version").forEach(endpoint::checkRevision);
     return endpoint
         .answer(ApiAuthentication.personOf(request), new String(body, StandardCharsets.UTF_8))
         .map(answer -> HttpResponse.ok(answer).contentType(MediaType.APPLICATION_JSON_TYPE))

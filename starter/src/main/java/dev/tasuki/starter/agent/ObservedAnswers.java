@@ -1,16 +1,19 @@
 package dev.tasuki.starter.agent;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.incidents.model.IncidentEntry;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.record.Mode;
+import dev.tasuki.runs.finding.FixOffer;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +32,7 @@ final class ObservedAnswers {
    *
    * @param joined whether it existed before this call
    * @param waitsFor {@code approval}, {@code form} or {@code responder}; absent for none
+   * @param hint what to do about a diagnosis that has led nowhere
    */
   record Run(
       String run,
@@ -37,6 +41,7 @@ final class ObservedAnswers {
       boolean joined,
       Optional<String> waitsFor,
       List<String> approvedBy,
+      Optional<String> hint,
       RunTexts untrusted) {
     static Run of(RunView view, boolean joined) {
       Stream<String> asked =
@@ -52,22 +57,41 @@ final class ObservedAnswers {
           joined,
           awaited(view),
           view.changes().stream().flatMap(it -> it.approvedBy().stream()).distinct().toList(),
+          ledNowhere(view) ? Optional.of(Text.of("agent.guess").english()) : Optional.empty(),
           new RunTexts(
               Bounded.line(view.result().english(), LONGEST),
               Bounded.line(view.wrong(), LINE),
               lines(asked),
               lines(view.changes().stream().map(ObservedAnswers::change)),
-              view.proposals().stream()
+              next(view),
+              FindingAnswers.Diagnosed.of(view),
+              view.questions().stream()
+                  .flatMap(it -> it.steps().stream())
                   .limit(MOST_LINES)
-                  .map(it -> new Next(it.runbook(), it.parameters()))
+                  .map(Effect::of)
                   .toList()));
     }
   }
 
   record RunTexts(
-      String finding, String wrong, List<String> asks, List<String> changes, List<Next> next) {}
+      String finding,
+      String wrong,
+      List<String> asks,
+      List<String> changes,
+      List<FindingAnswers.Next> next,
+      Optional<FindingAnswers.Diagnosed> diagnosis,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Effect> effects) {}
 
-  record Next(String runbook, SortedMap<String, Object> parameters) {}
+  /** One step of an open approval request, as approvers see it. */
+  record Effect(String action, String risk, List<String> effects, String undo) {
+    static Effect of(RunView.PlannedStep step) {
+      return new Effect(
+          step.action(),
+          step.risk(),
+          lines(step.effects().stream()),
+          Bounded.line(step.undo(), LINE));
+    }
+  }
 
   /**
    * Runs and incidents that have not ended.
@@ -125,6 +149,25 @@ final class ObservedAnswers {
   record IncidentTexts(String title, Optional<String> update, List<String> notes) {}
 
   record Noted(String incident) {}
+
+  /** A run that is still open has no offers, but may have proposed something on its way. */
+  private static List<FindingAnswers.Next> next(RunView view) {
+    Stream<FindingAnswers.Next> next =
+        view.state().ended()
+            ? FixOffer.of(view).stream().map(FindingAnswers.Next::of)
+            : view.proposals().stream()
+                .map(
+                    it -> new FindingAnswers.Next(it.runbook(), it.parameters(), Optional.empty()));
+    return next.limit(MOST_LINES).toList();
+  }
+
+  /** Whether a diagnosis has stopped with neither a cause nor a fix, as after a wrong guess. */
+  private static boolean ledNowhere(RunView view) {
+    return view.mode() == Mode.DIAGNOSE
+        && (view.state().ended() || !view.held().isEmpty())
+        && FixOffer.of(view).isEmpty()
+        && view.finding().filter(it -> !it.causes().isEmpty()).isEmpty();
+  }
 
   private static Optional<String> awaited(RunView view) {
     if (!view.questions().isEmpty()) {

@@ -6,6 +6,7 @@ import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.identity.Identities;
+import dev.tasuki.starter.identity.McpResource;
 import dev.tasuki.starter.identity.SecretComparison;
 import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpHeaders;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
 @ServerFilter({"/api/**", "/openapi.yml"})
 public final class ApiAuthentication {
   /** The only route of agents, and only theirs. */
-  public static final String MCP = "/api/v1/mcp";
+  public static final String MCP = McpResource.PATH;
 
   static final String PERSON = "tasuki.person";
 
@@ -70,7 +71,7 @@ public final class ApiAuthentication {
     }
     Person person = holder(request, token.get());
     boolean agent = allowances.isAgent(person);
-    if (agent != request.getPath().matches(MCP + "/*")) {
+    if (agent != McpResource.isPath(request.getPath())) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
           agent
@@ -90,6 +91,9 @@ public final class ApiAuthentication {
    * read, and its ID token beside it.
    */
   private Person holder(HttpRequest<?> request, String bearer) {
+    if (McpResource.isPath(request.getPath())) {
+      return identities.atMcpEndpoint(bearer);
+    }
     try {
       return identities.byToken(bearer);
     } catch (RunbookException e) {

@@ -1,10 +1,15 @@
 package dev.tasuki.starter.api;
 
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.ErrorCategory;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.ApiProblem;
+import dev.tasuki.starter.identity.McpResource;
+import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
+import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.server.exceptions.ExceptionHandler;
 import jakarta.inject.Singleton;
 import org.slf4j.Logger;
@@ -15,6 +20,12 @@ import org.slf4j.LoggerFactory;
 final class RefusalHandler implements ExceptionHandler<RunbookException, HttpResponse<ApiProblem>> {
   private static final Logger LOG = LoggerFactory.getLogger(RefusalHandler.class);
 
+  private final McpResource mcp;
+
+  RefusalHandler(TasukiConfiguration configuration) {
+    this.mcp = new McpResource(configuration);
+  }
+
   @Override
   public HttpResponse<ApiProblem> handle(
       @SuppressWarnings("rawtypes") HttpRequest request, RunbookException exception) {
@@ -23,6 +34,11 @@ final class RefusalHandler implements ExceptionHandler<RunbookException, HttpRes
     } else if (exception.error().category() == ErrorCategory.UNREACHABLE) {
       LOG.warn("{} {}: {}", request.getMethod(), request.getPath(), exception.getMessage());
     }
-    return HttpProblems.of(exception);
+    MutableHttpResponse<ApiProblem> answer = HttpProblems.of(exception);
+    if (exception.error() == RunbookError.UNAUTHENTICATED
+        && McpResource.isPath(request.getPath())) {
+      mcp.challenge().ifPresent(it -> answer.getHeaders().set(HttpHeaders.WWW_AUTHENTICATE, it));
+    }
+    return answer;
   }
 }

@@ -62,6 +62,13 @@ public final class Identities {
     return person(holder.name());
   }
 
+  /**
+   * As {@link #byToken}, and also the agent of an access token that is for the MCP endpoint alone.
+   */
+  public Person atMcpEndpoint(String shown) {
+    return logins.agent(shown).map(this::person).orElseGet(() -> byToken(shown));
+  }
+
   /** What a session of the console may rest on. Throws as {@link #byToken} does. */
   Credential credential(String shown) {
     String member = byToken(shown).name();

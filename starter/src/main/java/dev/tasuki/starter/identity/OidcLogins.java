@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 public final class OidcLogins {
   private final TasukiConfiguration configuration;
   private final SessionTokens sessions;
+  private final McpResource mcp;
   private final Map<ApiSettings.Issuer, OpenIdProvider> providers = new HashMap<>();
   private final Outbound outbound;
   private final Clock clock;
@@ -36,6 +37,7 @@ public final class OidcLogins {
       TasukiConfiguration configuration, Signer signer, Outbound outbound, Clock clock) {
     this.outbound = outbound;
     this.configuration = configuration;
+    this.mcp = new McpResource(configuration);
     this.sessions = new SessionTokens(signer, configuration.keys().verifier());
 
     this.clock = clock;
@@ -76,6 +78,35 @@ public final class OidcLogins {
         .map(found -> only(found, Stream.concat(members(found), clients(found))));
   }
 
+  /** The agent of an access token for the MCP endpoint; empty for every other token. */
+  Optional<String> agent(String token) {
+    return parsed(token).filter(jwt -> mcp.isAudienceOf(said(jwt))).map(this::agent);
+  }
+
+  private String agent(SignedJWT token) {
+    JWTClaimsSet said = said(token);
+    Optional<String> ofMembers = mcp.audienceOfMembers(said);
+    if (ofMembers.isPresent()) {
+      throw refused(List.of(Text.of("agent.token.both", ofMembers.get())));
+    }
+    List<String> agents =
+        providers().stream()
+            .filter(
+                one ->
+                    mcp.issuers().contains(one.issuer())
+                        && one.issuer().isSpelled(String.valueOf(said.getIssuer())))
+            .map(
+                one ->
+                    new VerifiedToken(
+                        one.issuer(), one.verified(token, configuration.api().session())))
+            .flatMap(found -> mcp.agentsOf(found).stream())
+            .toList();
+    if (agents.size() != 1) {
+      throw refused(List.of(Text.of("agent.token.fits", agents.size())));
+    }
+    return agents.getFirst();
+  }
+
   /** The member whose ID token Temporal's Web UI has passed on; empty for what is no JWT. */
   Optional<String> userOfWebUi(String token) {
     return verified(token, true).map(found -> only(found, members(found)));
@@ -109,6 +140,7 @@ public final class OidcLogins {
    * The claims of a token that this issuer's keys have signed; the caller checks whom it is for.
    */
   JWTClaimsSet claims(ApiSettings.Issuer issuer, SignedJWT token) {
+    checkIsNotForMcp(said(token));
     return providers().stream()
         .filter(one -> one.issuer().name().equals(issuer.name()))
         .findFirst()
@@ -123,20 +155,43 @@ public final class OidcLogins {
   }
 
   private Optional<VerifiedToken> verified(String token, boolean ofWebUi) {
+    return parsed(token).map(jwt -> verified(jwt, ofWebUi));
+  }
+
+  private VerifiedToken verified(SignedJWT token, boolean ofWebUi) {
+    JWTClaimsSet said = said(token);
+    checkIsNotForMcp(said);
+    OpenIdProvider provider =
+        providers().stream()
+            .filter(one -> one.isNamedIn(said, ofWebUi))
+            .findFirst()
+            .orElseThrow(() -> ofNoIssuer(said));
+    return new VerifiedToken(
+        provider.issuer(), provider.verified(token, configuration.api().session()));
+  }
+
+  /** What a hosted client holds never stands for its user, whatever other audience it has. */
+  private void checkIsNotForMcp(JWTClaimsSet said) {
+    if (mcp.isAudienceOf(said)) {
+      throw refused(List.of(Text.of("agent.token.elsewhere", mcp.url())));
+    }
+  }
+
+  private static Optional<SignedJWT> parsed(String token) {
     if (!token.startsWith("ey") || !token.contains(".")) {
       return Optional.empty();
     }
     try {
-      SignedJWT jwt = SignedJWT.parse(token);
-      JWTClaimsSet said = jwt.getJWTClaimsSet();
-      OpenIdProvider provider =
-          providers().stream()
-              .filter(one -> one.isNamedIn(said, ofWebUi))
-              .findFirst()
-              .orElseThrow(() -> ofNoIssuer(said));
-      return Optional.of(
-          new VerifiedToken(
-              provider.issuer(), provider.verified(jwt, configuration.api().session())));
+      return Optional.of(SignedJWT.parse(token));
+    } catch (ParseException e) {
+      throw OpenIdProvider.refused("it is no signed JWT");
+    }
+  }
+
+  /** What a token claims, before anything is checked. */
+  private static JWTClaimsSet said(SignedJWT token) {
+    try {
+      return token.getJWTClaimsSet();
     } catch (ParseException e) {
       throw OpenIdProvider.refused("it is no signed JWT");
     }

@@ -36,6 +36,20 @@ record VerifiedToken(ApiSettings.Issuer issuer, JWTClaimsSet claims) {
             .allMatch(claim -> claim.getValue().equals(claims.getClaim(claim.getKey())));
   }
 
+  /**
+   * As {@link #says}, but a claim that is a list, such as {@code groups}, need only have the value.
+   */
+  boolean includes(ApiSettings.Claims wanted) {
+    return wanted.issuer().equals(issuer.name())
+        && wanted.values().entrySet().stream()
+            .allMatch(claim -> includes(claim.getKey(), claim.getValue()));
+  }
+
+  private boolean includes(String name, String value) {
+    Object said = claims.getClaim(name);
+    return said instanceof List<?> list ? list.contains(value) : value.equals(said);
+  }
+
   /** For a token that stands for nobody: why each way of its issuer to find a member failed. */
   List<Text> whyNoMember() {
     List<Text> reasons = new ArrayList<>();

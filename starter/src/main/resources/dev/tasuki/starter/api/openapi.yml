@@ -310,6 +310,33 @@ paths:
             application/json:
               schema: { $ref: "#/components/schemas/SignInLink" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/failures:
+    get:
+      operationId: listFailures
+      summary: What is broken now, as alerts and triages have found it within a day. Only for members
+      parameters:
+        - { name: language, in: query, schema: { type: string, enum: [en, ja], default: en } }
+      responses:
+        "200":
+          description: One entry for each cause, the newest first
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/FailureList" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/runs/{id}/fixes/{number}:
+    parameters:
+      - $ref: "#/components/parameters/Run"
+      - { name: number, in: path, required: true, description: Of the fix among those that the run proposes., schema: { type: integer, minimum: 0 } }
+    post:
+      operationId: startFix
+      summary: Starts a fix that a run has proposed, or joins its open run. Only for members
+      responses:
+        "200":
+          description: The run of the fix. If "started" is absent, confirm the plan of "request" and start that
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/FixAnswer" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/temporary:
     get:
       operationId: listTemporaryMeasures
@@ -400,6 +427,19 @@ paths:
         "202":
           description: A notification was taken
         default: { $ref: "#/components/responses/Problem" }
+  /.well-known/oauth-protected-resource/api/v1/mcp:
+    get:
+      operationId: getMcpMetadata
+      summary: Where hosted MCP clients sign in (RFC 9728)
+      security: []
+      responses:
+        "200":
+          description: The resource, its providers and its scopes
+          content:
+            application/json:
+              schema: { type: object }
+        "404":
+          description: No agent has "sign-in"
   /api/v1/switches:
     get:
       operationId: getSwitches
@@ -857,6 +897,7 @@ components:
               gate: { type: string, description: "The approval request that comes before it." }
               undo: { type: string }
               undoText: { $ref: "#/components/schemas/Text" }
+              when: { type: array, description: "The conditions without which it is not made, in words.", items: { type: string } }
         steps:
           type: array
           description: "Everything that may run, as far as it is known, in the order of the file."
@@ -878,6 +919,7 @@ components:
               locks: { type: array, items: { type: string } }
               guards: { type: array, items: { type: string } }
               noUndoText: { $ref: "#/components/schemas/Text" }
+              whenInWords: { type: string }
         gates:
           type: array
           description: "The possible approval requests, and who may approve them."
@@ -984,6 +1026,9 @@ components:
         agent: { type: string }
         drill: { type: boolean, description: "Present, and true, for a run that belongs to a drill." }
         verified: { type: boolean, description: "Of a run that is done: whether it was measured that the harm is gone. False means changed, not verified. Omitted if the runbook does not say." }
+        finding: { $ref: "#/components/schemas/RunFinding" }
+        fix: { type: string }
+        origin: { $ref: "#/components/schemas/FixOrigin" }
     RunChange:
       type: object
       required: [path, action, what, certain, undo, approvedBy, at]
@@ -1206,6 +1251,13 @@ components:
         answers: { type: array, items: { type: object } }
         evidence: { type: array, items: { type: object } }
         nowText: { $ref: "#/components/schemas/Text" }
+        finding:
+          type: object
+          properties:
+            object: { type: string }
+            cause: { $ref: "#/components/schemas/FindingText" }
+            series: { $ref: "#/components/schemas/FindingSeries" }
+            recovery: { $ref: "#/components/schemas/FindingText" }
     IncidentTodo:
       type: object
       properties:
@@ -1238,6 +1290,7 @@ components:
         at: { type: string, format: date-time }
         revision: { type: integer }
         digest: { type: string }
+        layout: { type: integer }
     IncidentEntry:
       type: object
       properties:
@@ -1507,3 +1560,102 @@ components:
         url: { type: string }
         person: { type: string }
         expires: { type: string, format: date-time }
+    Failure:
+      type: object
+      properties:
+        run: { $ref: "#/components/schemas/RunSummary" }
+        title: { type: string }
+        environment: { type: string }
+        since: { type: string, format: date-time }
+        alerts: { type: array, items: { type: string } }
+        object: { type: string }
+        harm: { type: string }
+        cause: { type: string }
+        fixes: { type: array, items: { $ref: "#/components/schemas/FixOffer" } }
+        fixRun: { $ref: "#/components/schemas/RunSummary" }
+    FailureList:
+      type: object
+      properties:
+        failures: { type: array, items: { $ref: "#/components/schemas/Failure" } }
+        cut: { type: boolean }
+    FindingSeries:
+      type: object
+      properties:
+        signal: { type: string }
+        unit: { type: string }
+        object: { type: string }
+        title: { $ref: "#/components/schemas/FindingText" }
+        since: { type: string, format: date-time }
+        usual: { type: number }
+        points:
+          type: array
+          items:
+            type: object
+            properties:
+              at: { type: string, format: date-time }
+              value: { type: number }
+    FindingText:
+      type: object
+      properties:
+        en: { type: string }
+        ja: { type: string }
+    FixAnswer:
+      type: object
+      properties:
+        request: { $ref: "#/components/schemas/StartRequest" }
+        started: { $ref: "#/components/schemas/StartAnswer" }
+    FixOffer:
+      type: object
+      properties:
+        number: { type: integer }
+        runbook: { type: string }
+        parameters: { type: object, additionalProperties: true }
+        title: { type: string }
+    FixOrigin:
+      type: object
+      properties:
+        diagnosis: { type: string }
+        finding: { type: string }
+        openedBy: { $ref: "#/components/schemas/Person" }
+    RunFinding:
+      type: object
+      properties:
+        at: { type: string, format: date-time }
+        texts: { type: array, items: { $ref: "#/components/schemas/FindingText" } }
+        harm: { $ref: "#/components/schemas/FindingText" }
+        causes:
+          type: array
+          items:
+            type: object
+            properties:
+              kind: { type: string }
+              namespace: { type: string }
+              object: { type: string }
+              pod: { type: string }
+              container: { type: string }
+              summary: { $ref: "#/components/schemas/FindingText" }
+              evidence: { type: array, items: { $ref: "#/components/schemas/FindingText" } }
+              fix: { $ref: "#/components/schemas/FindingText" }
+              before: { type: string }
+              after: { type: string }
+        route: { type: array, items: { type: string } }
+        changes:
+          type: array
+          items:
+            type: object
+            properties:
+              at: { type: string, format: date-time }
+              object: { type: string }
+              by: { type: string }
+              field: { type: string }
+              before: { type: string }
+              after: { type: string }
+        series: { type: array, items: { $ref: "#/components/schemas/FindingSeries" } }
+        leads: { type: array, items: { $ref: "#/components/schemas/FindingText" } }
+        unchecked: { type: array, items: { type: string } }
+        recovery:
+          type: object
+          properties:
+            gone: { type: boolean }
+            summary: { $ref: "#/components/schemas/FindingText" }
+            series: { $ref: "#/components/schemas/FindingSeries" }

@@ -22,6 +22,7 @@ import dev.tasuki.protocol.api.FreezeRequest;
 import dev.tasuki.protocol.api.IncidentRequest;
 import dev.tasuki.protocol.api.Links;
 import dev.tasuki.protocol.api.LockSummary;
+import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.OpenIncidentRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.ReadinessReport;
@@ -38,6 +39,8 @@ import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.api.SwitchesAnswer;
 import dev.tasuki.protocol.api.TakeRequest;
 import dev.tasuki.protocol.api.TemporaryMeasure;
+import dev.tasuki.protocol.api.failure.FailureList;
+import dev.tasuki.protocol.api.failure.FixAnswer;
 import dev.tasuki.protocol.api.login.LoginIssuer;
 import dev.tasuki.protocol.api.login.SessionAnswer;
 import dev.tasuki.protocol.api.login.SignInLink;
@@ -45,7 +48,11 @@ import dev.tasuki.protocol.oncall.OnCallView;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.breaker.Breaker;
+import dev.tasuki.runs.finding.FindingText;
+import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
@@ -116,6 +123,14 @@ final class SchemaNames {
           entry(TakeRequest.class, "TakeLockRequest"),
           entry(CloseRequest.class, "CloseBreakerRequest"),
           entry(TemporaryMeasure.class, "TemporaryMeasure"),
+          entry(FailureList.class, "FailureList"),
+          entry(OpenFailure.class, "Failure"),
+          entry(FixOffer.class, "FixOffer"),
+          entry(FixAnswer.class, "FixAnswer"),
+          entry(FixOrigin.class, "FixOrigin"),
+          entry(RunFinding.class, "RunFinding"),
+          entry(RunFinding.Measured.class, "FindingSeries"),
+          entry(FindingText.class, "FindingText"),
           entry(LockSummary.class, "LockSummary"),
           entry(LockSummary.Standing.class, "LockStanding"),
           entry(Breaker.class, "Breaker"),

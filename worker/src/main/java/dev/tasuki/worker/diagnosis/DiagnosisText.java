@@ -127,7 +127,12 @@ final class DiagnosisText {
         "symptoms",
         said(cause.symptoms().stream().filter(one -> !cause.evidence().contains(one)).toList()));
     list(1, "ruled-out", said(cause.ruledOut()));
-    line(1, texts.text("fix", said(cause.fix().text())));
+    line(1, labelled(said(cause.fix().text())));
+  }
+
+  /** Most Japanese fixes bring their label with them, since they also stand within paragraphs. */
+  private String labelled(String fix) {
+    return fix.startsWith(texts.text("fix", "")) ? fix : texts.text("fix", fix);
   }
 
   private String change(Change change) {

@@ -80,7 +80,9 @@ final class DiagnoseApplicationTest {
     assertThat(Json.mapper().readTree(read(file, true).out()).at("/causes/0/kind").asText())
         .isEqualTo("node-cordoned");
     environment.put("LANG", "ja_JP.UTF-8");
-    assertThat(read(file, false).out()).contains("原因 1: ", "修正案: ").doesNotContain("A fix");
+    assertThat(read(file, false).out())
+        .contains("原因 1: ", "修正案: ")
+        .doesNotContain("A fix", "修正案: 修正案");
   }
 
   @Test

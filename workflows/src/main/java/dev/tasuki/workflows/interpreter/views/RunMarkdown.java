@@ -7,6 +7,8 @@ import static dev.tasuki.workflows.interpreter.views.MarkdownLine.item;
 import static dev.tasuki.workflows.interpreter.views.MarkdownLine.mark;
 import static dev.tasuki.workflows.interpreter.views.MarkdownLine.moment;
 
+import dev.tasuki.runs.finding.FindingCard;
+import dev.tasuki.runs.view.FindingRows;
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunState;
@@ -15,6 +17,7 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -35,6 +38,7 @@ public final class RunMarkdown {
   private static final int CHARACTERS = 8_000;
   private static final int INPUT = 200;
   private static final int NOW = 200;
+  private static final int LINES_OF_A_ROW = 3;
 
   private final Messages messages;
   private final ZoneId zone;
@@ -79,8 +83,11 @@ public final class RunMarkdown {
     if (!view.wrong().isBlank()) {
       text.append(messages.text("wrong", said(view.wrongText()))).append("\n\n");
     }
+    List<FindingRows.Row> finding = FindingRows.of(view, messages.language());
+    finding.forEach(row -> finding(row, text));
     changed(excerpt, text);
-    if (view.questions().isEmpty() && view.forms().isEmpty() && view.held().isEmpty()) {
+    boolean told = !finding.isEmpty() && FindingCard.tellsResult(view);
+    if (!told && view.questions().isEmpty() && view.forms().isEmpty() && view.held().isEmpty()) {
       text.append(messages.text("now", escape(now(view)))).append("\n\n");
     }
     view.questions().forEach(question -> question(view, question, text));
@@ -101,6 +108,22 @@ public final class RunMarkdown {
     }
     beside(view, text);
     return ShortText.of(text.toString(), CHARACTERS);
+  }
+
+  private void finding(FindingRows.Row row, StringBuilder text) {
+    text.append("**").append(row.label()).append(":**");
+    if (row.lines().size() == 1) {
+      text.append(' ').append(escape(row.lines().getFirst())).append("\n\n");
+      return;
+    }
+    text.append("\n\n");
+    ShortList.ofTexts(row.lines().stream().map(Text::literal).toList(), LINES_OF_A_ROW)
+        .forEach(
+            line ->
+                text.append("- ")
+                    .append(escape(Run.cut(line.in(messages.language()), NOW)))
+                    .append('\n'));
+    text.append('\n');
   }
 
   /** What a step that runs waits for may be an expression of many lines. */

@@ -1,0 +1,71 @@
+package dev.tasuki.cli.run;
+
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.ServerCommand;
+import dev.tasuki.protocol.api.OpenFailure;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.api.failure.FailureList;
+import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.view.StartCommandLine;
+import dev.tasuki.runs.view.TerminalText;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+@Command(name = "failures", description = "Lists what is broken now, with its cause and its fix.")
+public final class FailuresCommand extends ServerCommand {
+  @Override
+  public ExitCode execute() {
+    String language = terminal().language().getLanguage().equals("ja") ? "ja" : "en";
+    return print(api().get("failures?language=" + language, FailureList.class), this::told);
+  }
+
+  private String told(FailureList list) {
+    List<String> parts = new ArrayList<>(list.failures().stream().map(this::told).toList());
+    if (list.cut()) {
+      parts.add(text("failures.cut"));
+    } else if (parts.isEmpty()) {
+      parts.add(text("failures.none"));
+    }
+    return terminal().fitted(String.join("\n\n", parts) + "\n");
+  }
+
+  private String told(OpenFailure failure) {
+    String name = failure.object().isEmpty() ? failure.title() : failure.object();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        text(
+            "failures.head",
+            TerminalText.line(name),
+            TerminalText.line(failure.run().target()),
+            time(failure.since())));
+    add(lines, "failures.alerts", String.join(", ", failure.alerts()));
+    add(lines, "failures.harm", failure.harm());
+    boolean looking = failure.cause().isEmpty() && failure.run().ended().isEmpty();
+    add(lines, "failures.cause", looking ? text("failures.looking") : failure.cause());
+    add(lines, "failures.show", show(failure.run()));
+    failure
+        .fixRun()
+        .ifPresent(
+            run ->
+                add(
+                    lines,
+                    run.ended().isEmpty() ? "failures.fixing" : "failures.tried",
+                    show(run)));
+    for (FixOffer fix : failure.fixes()) {
+      add(lines, "failures.fix", fix.title().orElse(fix.runbook()));
+      add(lines, "failures.start", StartCommandLine.ofFix(failure.run().id(), fix));
+    }
+    return String.join("\n  ", lines);
+  }
+
+  private static String show(RunSummary run) {
+    return "./tasuki show " + StartCommandLine.quoted(run.id());
+  }
+
+  private void add(List<String> lines, String key, String value) {
+    if (!value.isEmpty()) {
+      lines.add(text(key, TerminalText.line(value)));
+    }
+  }
+}

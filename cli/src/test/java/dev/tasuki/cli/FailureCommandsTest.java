@@ -1,0 +1,118 @@
+package dev.tasuki.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.protocol.api.OpenFailure;
+import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.api.StartAnswer;
+import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.protocol.api.failure.FailureList;
+import dev.tasuki.protocol.api.failure.FixAnswer;
+import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.view.RunState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** The list of what is broken now, and the start of a fix. */
+class FailureCommandsTest {
+  private static final StartRequest REQUEST =
+      new StartRequest(
+          "release-rollback",
+          Optional.of("prod-a"),
+          new TreeMap<>(Map.of("namespace", "shop")),
+          Optional.of("execute"),
+          Optional.of("ApiDown"),
+          Optional.empty(),
+          Optional.of("INC-2026-0001"),
+          Optional.of(true));
+
+  @AutoClose private final RecordingStarter starter = new RecordingStarter();
+
+  @Test
+  void aFailureHasItsCauseAndTheCommandOfEachFix() {
+    RunSummary run =
+        new RunSummary(
+            ShownRun.ID,
+            "node-replace",
+            "prod-a",
+            "done",
+            "diagnose",
+            "alert:main",
+            ShownRun.START,
+            Optional.of(ShownRun.START),
+            "",
+            Optional.empty(),
+            Optional.empty());
+    List<FixOffer> fixes =
+        List.of(
+            new FixOffer(0, "a", new TreeMap<>(), Optional.of("Roll back api")),
+            new FixOffer(1, "b", new TreeMap<>(), Optional.of("Restart api")));
+    OpenFailure failure =
+        new OpenFailure(
+            run,
+            "Diagnose",
+            "production",
+            ShownRun.START,
+            List.of("ApiDown"),
+            "shop/Deployment/api",
+            "",
+            "It\ncrashes.",
+            fixes,
+            Optional.empty());
+    starter.answer(
+        "GET /api/v1/failures?language=en", 200, new FailureList(List.of(failure), false));
+
+    assertThat(starter.run("failures").out)
+        .startsWith("shop/Deployment/api · prod-a · since ")
+        .endsWith(
+            """
+          Alerts     ApiDown
+          Finding    It crashes.
+          Details    ./tasuki show node-replace:prod-a:7f3ak29q5d
+          Fix        Roll back api
+          Start it   ./tasuki fix 7f3ak29q5d
+          Fix        Restart api
+          Start it   ./tasuki fix 7f3ak29q5d --number 1
+        """);
+  }
+
+  @Test
+  void aListThatIsCutDoesNotSayThatNothingIsBroken() {
+    starter.answerOnce(200, new FailureList(List.of(), false));
+    starter.answerOnce(200, new FailureList(List.of(), true));
+
+    assertThat(starter.run("failures").out).startsWith("No alert or triage");
+    assertThat(starter.run("failures").out).startsWith("There may be more");
+  }
+
+  @Test
+  void aFixThatIsStartedNamesItsRun() {
+    StartAnswer started = new StartAnswer("b:prod-a:fix", false, ShownRun.LINKS, List.of());
+    starter.answer(
+        "POST " + ShownRun.RUN + "/fixes/1", 200, new FixAnswer(REQUEST, Optional.of(started)));
+
+    CommandRun run = starter.run("fix", "7f3a", "--number", "1");
+
+    assertThat(run.code).isZero();
+    assertThat(run.out).contains("Started b:prod-a:fix", "show b:prod-a:fix --watch");
+  }
+
+  @Test
+  void aFixThatIsNotStartedSaysWhyAndHowToSeeItsPlan() {
+    starter.answer(
+        "POST " + ShownRun.RUN + "/fixes/0", 200, new FixAnswer(REQUEST, Optional.empty()));
+    starter.answer("GET " + ShownRun.RUN, 200, ShownRun.in(RunState.HANDED_OVER));
+
+    CommandRun run = starter.run("fix", "7f3a");
+
+    assertThat(run.code).isOne();
+    assertThat(run.out)
+        .contains(
+            "before any approval request",
+            "./tasuki start release-rollback --target prod-a -p namespace=shop --reason=ApiDown --mode execute --incident INC-2026-0001 --drill\n");
+  }
+}

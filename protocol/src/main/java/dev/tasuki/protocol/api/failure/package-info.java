@@ -1,0 +1,5 @@
+/** The answers of the routes that list what is broken now, and that start a fix. */
+@NullMarked
+package dev.tasuki.protocol.api.failure;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,61 @@
+package dev.tasuki.runs.view;
+
+import dev.tasuki.runs.finding.FindingCard;
+import dev.tasuki.values.message.Messages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A run's finding as labelled rows, for the terminal and the Temporal Web UI. Nothing is escaped.
+ */
+public final class FindingRows {
+  private final Messages messages;
+  private final List<Row> rows = new ArrayList<>();
+
+  /** One part of a finding, which has at least one line. */
+  public record Row(String label, List<String> lines) {}
+
+  private FindingRows(Locale language) {
+    this.messages = Messages.of(FindingRows.class, language);
+  }
+
+  /** None for a run that has only a message: there is nothing to lay out. */
+  public static List<Row> of(RunView view, Locale language) {
+    if (view.finding().isEmpty() && view.origin().isEmpty()) {
+      return List.of();
+    }
+    return FindingCard.of(view, language).map(new FindingRows(language)::rows).orElse(List.of());
+  }
+
+  private List<Row> rows(FindingCard card) {
+    add("finding.object", List.of(card.object()));
+    add("finding.harm", List.of(card.harm()));
+    add(card.named() ? "finding.cause" : "finding.result", List.of(card.cause()));
+    add("finding.evidence", card.evidence());
+    add("finding.route", List.of(String.join(" → ", card.route())));
+    add("finding.advice", List.of(card.advice(), card.change().map(this::change).orElse("")));
+    add("finding.others", card.otherCauses());
+    add("finding.leads", card.leads());
+    add("finding.unchecked", card.unchecked());
+    add("finding.remark", List.of(card.remark()));
+    add("finding.commands", card.commands());
+    add("finding.recovery", List.of(card.recovery()));
+    return List.copyOf(rows);
+  }
+
+  private String change(FindingCard.ValueChange change) {
+    return value(change.before()) + " → " + value(change.after());
+  }
+
+  private String value(String value) {
+    return value.isEmpty() ? messages.text("finding.unset") : value;
+  }
+
+  private void add(String label, List<String> lines) {
+    List<String> said = lines.stream().filter(line -> !line.isEmpty()).toList();
+    if (!said.isEmpty()) {
+      rows.add(new Row(messages.text(label), said));
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package dev.tasuki.starter.api;
+
+import dev.tasuki.protocol.api.failure.FailureList;
+import dev.tasuki.protocol.api.failure.FixAnswer;
+import dev.tasuki.starter.failure.FixStarts;
+import dev.tasuki.starter.failure.OpenFailures;
+import io.micronaut.http.HttpRequest;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Consumes;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.QueryValue;
+import io.micronaut.scheduling.TaskExecutors;
+import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.util.List;
+import java.util.Locale;
+
+/** What is broken now, and the start of its fix, over HTTP. */
+@Controller("/api/v1")
+@ExecuteOn(TaskExecutors.BLOCKING)
+final class FailureRoutes {
+  private static final List<String> LANGUAGES = List.of("en", "ja");
+
+  private final OpenFailures failures;
+  private final FixStarts fixes;
+
+  FailureRoutes(OpenFailures failures, FixStarts fixes) {
+    this.failures = failures;
+    this.fixes = fixes;
+  }
+
+  @Get("/failures")
+  FailureList list(HttpRequest<?> request, @QueryValue(defaultValue = "en") String language) {
+    if (!LANGUAGES.contains(language)) {
+      throw BodyFields.wrong("language", language, String.join(", ", LANGUAGES));
+    }
+    OpenFailures.Found found =
+        failures.of(ApiAuthentication.personOf(request), Locale.of(language));
+    return new FailureList(found.failures(), found.cut());
+  }
+
+  /** Starts what a run has proposed, or joins the open run of that proposal. */
+  @Post("/runs/{id}/fixes/{number}")
+  @Consumes(MediaType.ALL)
+  FixAnswer fix(HttpRequest<?> request, String id, int number) {
+    FixStarts.FixStart start = fixes.start(ApiAuthentication.personOf(request), id, number);
+    return new FixAnswer(start.request(), start.started());
+  }
+}
