@@ -1,6 +1,6 @@
 runbook: cluster-capacity-restore
 title: Find why a cluster lacks nodes, and let it grow
-category: nodes
+category: node
 owner: "@platform-sre"
 summary: >-
   Compares the requests of all pods with the nodes, and reads what Karpenter and the Cluster Autoscaler report. After approval it

@@ -1,6 +1,6 @@
 runbook: node-load-relieve
 title: Find what overloads a node, and move it away
-category: nodes
+category: node
 owner: "@platform-sre"
 summary: >-
   Compares what the pods of a node use with what they request; this needs metrics-server. If a Deployment uses far more than it

@@ -77,23 +77,10 @@ decide:
         translated(target.account == "" ? "AWS was not checked: the cluster has no account."
         : size(steps.why.aws) == 0 ? "No AWS resource was found on the path." : "AWS could not be checked.")
       related: steps.why.causes.filter(c, c.related && params.only in ["", c.object, c.fix.object])
-      podKinds: '["Deployment", "StatefulSet", "DaemonSet"]'
-      fieldKinds: >-                      # those that field-restore has a step for
-        ["ConfigMap", "Deployment", "HorizontalPodAutoscaler", "Ingress", "Namespace", "NetworkPolicy", "ResourceQuota",
-        "Role", "Service", "StatefulSet"]
   - set:
       found: translated(fill("{0} {1}", steps.why.finding.en, steps.aws.finding.optMap(f, f.en).orValue(vars.unchecked.en)))
-      kindsByFix: >-
-        {"roll-back": vars.podKinds, "raise-memory": vars.podKinds, "raise-cpu": vars.podKinds, "restart": vars.podKinds,
-        "set-field": vars.fieldKinds}
-  - set:                                  # the causes that this runbook has a fix for
-      possible: >-
-        vars.related.filter(c, c.fix.action in ["uncordon", "remove-taint", "raise-quota"]
-        || c.kind != "finalizer" && c.fix.object.split("/")[0] in vars.kindsByFix[?c.fix.action].orValue([]))
-  - set:                                  # without those that GitOps or an operator would revert
-      own: vars.possible.filter(c, c.fix.action == "restart" || !(c.managedBy.tool in ["argocd", "flux", "controller"]))
-  - set:                                  # without the protected ones
-      fixes: vars.own.filter(c, params.protected || !c.fix.object.matches("^(Namespace|Role)/") && c.fix.namespace != "kube-system")
+      own: vars.related.filter(c, fixChoice(c) in ["own", "protected"])
+      fixes: vars.related.filter(c, fixChoice(c) == "own" || params.protected && fixChoice(c) == "protected")
   - id: nothing
     when: size(vars.related) == 0
     finish:
@@ -135,7 +122,8 @@ decide:
           argoIn: listed(steps.trace.deployer.namespace.orValue(""), "argocd")
       - id: inGit
         when: vars.way == "git" && vars.object.split("/")[0] != "Role" && vars.home != "kube-system"
-        finish: { outcome: handed-over, message: "${vars.found.en}", next: gitops-fix,
+        finish: { fix: 'Fix ${vars.object} in Git',
+                  outcome: handed-over, message: "${vars.found.en}", next: gitops-fix,
                   with: { namespace: "${params.namespace}", workload: "${params.workload}", only: "${vars.object}" } }
       - id: release
         when: vars.action == "roll-back" && vars.way in ["pause", "direct"]
@@ -182,7 +170,8 @@ decide:
         finish: { outcome: handed-over, message: "${vars.said.en}" }
   - id: finding
     when: run.mode == "diagnose"
-    finish: { outcome: done, message: '${vars.found.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.' }
+    finish: { fix: '${vars.fixes[0].fix.title.en}',
+              outcome: done, message: '${vars.found.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.' }
 
 protect:
   - id: before

@@ -9,6 +9,7 @@
     <li class="${node.shape()}">
       @if(node.shape().equals("fork"))
         <p class="node">${node.label().isEmpty() ? words.text(node.inside().getFirst().word().equals("parallel") ? "flow.parallel" : "flow.fork") : node.label()}</p>
+        @if(!node.when().isEmpty())<p class="when">${node.when()}</p>@endif
         <ul class="branches">
           @for(int at = 0; at < node.inside().size(); at++)
             !{var branch = node.inside().get(at);}
@@ -18,22 +19,25 @@
             </li>
           @endfor
         </ul>
-      @elseif(List.of("gate", "loop", "group", "finally").contains(node.shape()))
+      @elseif(List.of("gate", "loop", "group", "finally", "cases").contains(node.shape()))
         <div class="frame">
-          <p class="kind">@if(node.shape().equals("gate"))@template.parts.icon(name = "shield")@endif${words.text("flow." + node.shape())}</p>
+          @if(!node.when().isEmpty())<p class="when">${node.when()}</p>@endif
+          @if(!node.shape().equals("group"))<p class="kind">@if(node.shape().equals("gate"))@template.parts.icon(name = "shield")@endif${words.text("flow." + node.shape())}</p>@endif
           @if(!node.label().isEmpty())<p class="caption">${node.label()}</p>@endif
           @template.flow(words = words, nodes = node.inside())
         </div>
       @else
-        <div class="node ${node.conditional() ? "maybe" : ""}">
+        <div class="node ${node.when().isEmpty() ? "" : "maybe"}">
+          @if(!node.when().isEmpty())<p class="when">${node.when()}</p>@endif
           @if(node.shape().equals("read"))
             ${words.text("flow.read")}
           @else
             <p class="kind">
-              ${node.shape().equals("end") ? words.text("flow.end", words.state(node.word())) : words.text("flow." + node.shape())}@if(node.conditional()) · ${words.text("flow.group")}@endif
+              ${node.shape().equals("end") ? words.text("flow.end", words.state(node.word())) : words.text("flow." + node.shape())}
               @if(node.shape().equals("change"))@template.parts.badge(tone = Tone.ofRisk(node.word()), label = words.risk(node.word()))@endif
             </p>
             <p>${node.label()}</p>
+            @if(!node.next().isEmpty())<p>${words.text("flow.next", node.next())}</p>@endif
           @endif
         </div>
       @endif

@@ -22,11 +22,12 @@
       @endif
       <section class="card">
         <h2>${words.text("plan.changes")}</h2>
-        @for(var change : page.changes())
+        @for(var change : plan.distinctChanges())
           <div class="row">
             @template.parts.icon(name = "bolt", tone = "busy")
             <div class="grow">
               <strong>${change.title().isEmpty() ? change.step() : change.title()}</strong>
+              @if(!change.when().isEmpty())<p>${words.text("plan.when", String.join(" · ", change.when()))}</p>@endif
               <p class="muted">${words.undo(change.undoText(), change.risk())}</p>
             </div>
             <div class="end">

@@ -38,7 +38,8 @@ class PlanAndStartTest {
                     "disruptive",
                     Optional.of("Drain n1?"),
                     "none: they run elsewhere",
-                    Text.EMPTY)),
+                    Text.EMPTY,
+                    List.of())),
             List.of(
                 new PlannedStep(
                     0,
@@ -55,7 +56,8 @@ class PlanAndStartTest {
                     Optional.empty(),
                     List.of(),
                     List.of(),
-                    Text.EMPTY)),
+                    Text.EMPTY,
+                    "")),
             List.of(
                 new PlanAnswer.Question(
                     "drain",

@@ -35,7 +35,11 @@ public final class ChangesText {
             .filter(step -> step.kind() == PlannedStep.Kind.RUN)
             .map(PlannedStep::words)
             .filter(words -> words.size() == 1 || words.getLast().equals("execute"))
-            .map(words -> words.getFirst().matches("[\\w-]+") ? words.getFirst() : "…")
+            .map(
+                words ->
+                    words.getFirst().matches("[\\w-]+")
+                        ? words.getFirst()
+                        : texts.text("outline.run.chosen"))
             .distinct()
             .toList();
     text.head(
@@ -51,6 +55,9 @@ public final class ChangesText {
         "%s%s [%s, %s]"
             .formatted(
                 line(change.step()), title, line(change.action()), risk(change.risk(), texts)));
+    if (!change.when().isEmpty()) {
+      text.line(2, texts.text("plan.when", line(String.join(" · ", change.when()))));
+    }
     text.line(
         2,
         change

@@ -61,7 +61,10 @@ final class RunbookText {
     List<PlannedStep> steps = PlannedSteps.of(pinned, Template::text);
     text.line(0, "");
     new ChangesText(texts, text)
-        .write(PlannedChanges.of(pinned, KnownText.beforeAnyStart()), steps);
+        .write(
+            PlannedChanges.of(
+                pinned, KnownText.beforeAnyStart(pinned.definition(), texts.language())),
+            steps);
     if (!definition.parameters().isEmpty()) {
       text.line(0, "");
       text.head(texts.text("describe.parameters"));

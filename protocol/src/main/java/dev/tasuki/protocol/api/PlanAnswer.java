@@ -7,7 +7,10 @@ import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,12 +46,26 @@ public record PlanAnswer(
     settings = List.copyOf(settings);
   }
 
+  /** The changes, and those that read alike only once, with the conditions that they share. */
+  public List<Change> distinctChanges() {
+    Map<List<Object>, Change> distinct = new LinkedHashMap<>();
+    for (Change it : changes) {
+      String name = it.title().isEmpty() ? it.step() : it.title();
+      distinct.merge(
+          List.of(name, it.action(), it.risk(), it.gate().isPresent(), it.undo()),
+          it,
+          Change::alsoAs);
+    }
+    return List.copyOf(distinct.values());
+  }
+
   /**
    * One step that may change something.
    *
    * @param title as far as it is known before the run
    * @param gate the approval request that is asked before it; empty if none is
    * @param undo the action, or {@code none} with the reason, as the runbook says it
+   * @param when the conditions without which it is not made, in words
    */
   public record Change(
       String step,
@@ -57,9 +74,24 @@ public record PlanAnswer(
       String risk,
       Optional<String> gate,
       String undo,
-      @Beside Text undoText) {
+      @Beside Text undoText,
+      List<String> when) {
     public Change {
+      // An older starter does not send it.
+      when = List.copyOf(Objects.requireNonNullElse(when, List.of()));
       undoText = Text.beside(undo, undoText);
+    }
+
+    private Change alsoAs(Change other) {
+      return new Change(
+          step,
+          title,
+          action,
+          risk,
+          gate,
+          undo,
+          undoText,
+          when.stream().filter(other.when::contains).toList());
     }
   }
 

@@ -88,7 +88,9 @@ public final class RunbooksCheckup implements Checkup {
                 Diagnosis.degraded(
                     PART,
                     messages.text("runbooks.out", file, told(problems.getFirst(), messages)),
-                    messages.text("runbooks.out.fix", file))));
+                    isSetting(file)
+                        ? messages.text("runbooks.out.fix.setting")
+                        : messages.text("runbooks.out.fix", file))));
     if (!shipped.isEmpty()) {
       Problem first = shipped.sequencedValues().getFirst().getFirst();
       found.add(
@@ -146,5 +148,10 @@ public final class RunbooksCheckup implements Checkup {
     return problem.place().line() == 0
         ? message
         : messages.text("runbooks.line", problem.place().line(), message);
+  }
+
+  /** An entry of {@code shipped} stands in the place of a file, and cannot be checked as one. */
+  private static boolean isSetting(String file) {
+    return file.startsWith("shipped[");
   }
 }

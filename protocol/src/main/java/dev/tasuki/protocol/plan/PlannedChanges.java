@@ -11,6 +11,7 @@ import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedSteps;
+import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.TerminalText;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
@@ -49,12 +50,14 @@ public final class PlannedChanges {
             .title()
             .map(title -> shown(placed, title))
             .or(action::awsOperation)
-            .orElse(""),
+            .orElseGet(
+                () -> StepHeading.untitled(action.kind(), action.action(), known.language())),
         action.action(),
         PlannedSteps.risk(action, facts).word(),
         placed.gated().flatMap(gated -> gated.step().gate().map(gate -> shown(gated, gate.ask()))),
         undo.english(),
-        undo);
+        undo,
+        known.conditions(placed));
   }
 
   private static Text undo(Step.Action action, ActionFacts facts) {

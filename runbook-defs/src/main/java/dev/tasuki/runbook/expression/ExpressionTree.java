@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.expression;
 
+import dev.cel.common.CelValidationException;
 import dev.tasuki.values.type.ValueType;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,16 @@ import java.util.function.Predicate;
  * all}, is a {@link Loop}.
  */
 public sealed interface ExpressionTree {
+  /** As it is written, without types. Empty if it cannot be parsed, or is nested too deeply. */
+  static Optional<ExpressionTree> written(String text) {
+    try {
+      return TreeReader.read(
+          text, CelEnvironment.parse(text).result().getAst(), _ -> new ValueType.Dyn());
+    } catch (CelValidationException malformed) {
+      return Optional.empty();
+    }
+  }
+
   /**
    * Where it is marked in the expression, in {@code char}s: a call at its operator, a field at its
    * dot.

@@ -16,6 +16,7 @@ public final class FunctionNames {
           "duration",
           "dyn",
           "fill",
+          "fixChoice",
           "flatten",
           "has",
           "int",

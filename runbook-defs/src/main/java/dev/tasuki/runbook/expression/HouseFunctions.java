@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
  * What the language adds to CEL: {@code quantity("512Mi")} → double, {@code chunks(list, [1, 5])} →
  * waves of which the last size repeats, {@code json(text)}, {@code toJson(value)}, {@code
  * uuid(text)}, {@code tier("Tier 1")} → {@code "1"}, {@code listed(names, "none")}, {@link
- * CountedFunction}, {@link CompactFunction}, {@link LastDayFunction}, and those of {@link
- * ListFunctions} and {@link WordFunctions}.
+ * CountedFunction}, {@link CompactFunction}, {@link LastDayFunction}, {@link FixChoiceFunction},
+ * and those of {@link ListFunctions} and {@link WordFunctions}.
  */
 final class HouseFunctions {
   private static final Pattern QUANTITY =
@@ -56,6 +56,7 @@ final class HouseFunctions {
     all.add(CompactFunction.declaration());
     all.add(CountedFunction.declaration());
     all.add(LastDayFunction.declaration());
+    all.add(FixChoiceFunction.declaration());
     all.add(
         CelFunctionDecl.newFunctionDeclaration(
             "json",
@@ -106,6 +107,7 @@ final class HouseFunctions {
     bindings.addAll(CompactFunction.bindings());
     bindings.addAll(CountedFunction.bindings());
     bindings.addAll(LastDayFunction.bindings());
+    bindings.addAll(FixChoiceFunction.bindings());
     bindings.addAll(
         CelFunctionBinding.fromOverloads(
             "json", CelFunctionBinding.from("json_string", String.class, HouseFunctions::json)));

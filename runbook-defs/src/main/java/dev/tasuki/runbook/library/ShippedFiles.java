@@ -66,6 +66,11 @@ public final class ShippedFiles {
     return folders;
   }
 
+  /** The one name of a category. The folder of {@code node} is {@code nodes}, which is an alias. */
+  public static String category(String name) {
+    return name.equals("nodes") ? "node" : name;
+  }
+
   /** The folder of a runbook: file name → content. Empty if no such runbook is shipped. */
   public static SortedMap<String, String> folder(String runbook) {
     SortedMap<String, String> files = new TreeMap<>();
@@ -104,8 +109,14 @@ public final class ShippedFiles {
   /** The ids of the runbooks that {@code shipped} of the configuration means; all without it. */
   static Set<String> chosen(Optional<TasukiConfiguration> configuration, Problems problems) {
     SortedMap<String, String> folders = folders();
+    folders.replaceAll((_, folder) -> category(folder));
     List<String> names =
-        configuration.flatMap(TasukiConfiguration::shipped).orElse(List.copyOf(folders.keySet()));
+        configuration
+            .flatMap(TasukiConfiguration::shipped)
+            .orElse(List.copyOf(folders.keySet()))
+            .stream()
+            .map(ShippedFiles::category)
+            .toList();
     SortedSet<String> known = new TreeSet<>(folders.keySet());
     known.addAll(folders.values());
     for (String name : names) {

@@ -1,61 +1,109 @@
 package dev.tasuki.runbook.plan;
 
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Parameter;
+import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.expression.TemplateText;
+import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.outline.Slot;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runs.view.TerminalText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The templates of a runbook on one line each, with the values that are known before it runs. */
 public final class KnownText implements ShownTemplates {
-  private static final int LONGEST = 300;
-  private static final String UNKNOWN = "…";
+  private static final int LONGEST = 1_500;
+
+  private static final Pattern SENTENCE_END = Pattern.compile("[.?](?= )|[。？]");
   private static final Pattern PARAMETER = Pattern.compile("\\bparams\\.\\??(\\w+)");
 
   private final Bindings known;
   private final boolean expressions;
   private final Optional<Call> call;
+  private final Locale language;
+  private final ValueWords words;
+  private final ConditionWords conditionWords;
 
   /** The block whose inside this is, and the scope around it. */
   private record Call(Step.Block block, KnownText caller) {}
 
-  private KnownText(Bindings known, boolean expressions, Optional<Call> call) {
+  private KnownText(
+      List<Step> body, Bindings known, boolean expressions, Optional<Call> call, Locale language) {
     this.known = known;
     this.expressions = expressions;
     this.call = call;
+    this.language = language;
+    ValueSources sources = new ValueSources(body);
+    this.words = new ValueWords(sources, language);
+    this.conditionWords = new ConditionWords(sources, call.isPresent(), language);
   }
 
-  /** What only the run will know is an ellipsis, or in capitals the name of a block's parameter. */
-  public static KnownText inWords(Bindings known) {
-    return new KnownText(known, false, Optional.empty());
+  /** What only the run will know is named in words, such as {@code ‹version›}. */
+  public static KnownText inWords(RunbookDefinition runbook, Bindings known, Locale language) {
+    return new KnownText(body(runbook), known, false, Optional.empty(), language);
   }
 
-  /** Where neither parameters nor a target are given: their names stand in capitals. */
-  public static KnownText beforeAnyStart() {
-    return inWords(Bindings.of(Map.of()));
+  /** Where neither parameters nor a target are given. */
+  public static KnownText beforeAnyStart(RunbookDefinition runbook, Locale language) {
+    return inWords(runbook, Bindings.of(Map.of()), language);
   }
 
   /** What only the run will know is its expression, in angle brackets. */
-  public static KnownText withExpressions(Bindings known) {
-    return new KnownText(known, true, Optional.empty());
+  public static KnownText withExpressions(
+      RunbookDefinition runbook, Bindings known, Locale language) {
+    return new KnownText(body(runbook), known, true, Optional.empty(), language);
+  }
+
+  private static List<Step> body(RunbookDefinition runbook) {
+    return runbook.body().stream().flatMap(phase -> phase.steps().stream()).toList();
   }
 
   @Override
   public ShownTemplates inside(Step.Block block) {
-    return new KnownText(known, expressions, Optional.of(new Call(block, this)));
+    return new KnownText(
+        block.steps(), known, expressions, Optional.of(new Call(block, this)), language);
+  }
+
+  @Override
+  public String when(Expression condition) {
+    return TerminalText.line(conditionWords.of(condition), LONGEST);
+  }
+
+  public Locale language() {
+    return language;
+  }
+
+  /** The conditions without which a step is not reached, in words, the outermost first. */
+  public List<String> conditions(PlacedStep step) {
+    List<String> conditions = new ArrayList<>();
+    for (PlacedStep placed : step.outwards().reversed()) {
+      Optional<PlacedStep> around =
+          placed.around().filter(_ -> placed.slot().kind() == Slot.Kind.BODY);
+      if (around.isPresent() && around.get().step() instanceof Step.Choose choose) {
+        int part = placed.slot().part();
+        conditions.add(
+            part < choose.cases().size()
+                ? at(placed).when(choose.cases().get(part).when())
+                : conditionWords.otherwise());
+      }
+      placed.step().head().when().map(at(placed)::when).ifPresent(conditions::add);
+    }
+    return conditions.stream().distinct().toList();
   }
 
   @Override
@@ -79,7 +127,9 @@ public final class KnownText implements ShownTemplates {
       return bindings(code)
           .map(all -> Expressions.text(new Template("${" + code + "}"), all))
           // An empty parameter would leave a hole in its sentence.
-          .map(text -> text.isEmpty() && PARAMETER.matcher(code).matches() ? UNKNOWN : text)
+          .map(
+              text ->
+                  text.isEmpty() && PARAMETER.matcher(code).matches() ? words.inText(code) : text)
           .orElseGet(() -> unknown(code));
     } catch (RunbookException needsTheRun) {
       return unknown(code);
@@ -92,7 +142,7 @@ public final class KnownText implements ShownTemplates {
     }
     Matcher parameter = PARAMETER.matcher(code);
     if (!parameter.matches()) {
-      return code.equals("target.name") ? "TARGET" : UNKNOWN;
+      return words.inText(code);
     }
     String name = parameter.group(1);
     return call.flatMap(
@@ -101,7 +151,7 @@ public final class KnownText implements ShownTemplates {
                     ? Optional.of(one.caller().filled(given))
                     : Optional.empty())
         .filter(text -> text.chars().anyMatch(Character::isLetterOrDigit))
-        .orElseGet(() -> name.replaceAll("(?<=[a-z])(?=[A-Z])", "_").toUpperCase(Locale.ROOT));
+        .orElseGet(() -> words.inText(code));
   }
 
   /** In a block, {@code params} are what its caller gives. Empty if one that is read is unknown. */
@@ -127,5 +177,30 @@ public final class KnownText implements ShownTemplates {
     return Optional.of(ParameterValues.check(read, given))
         .filter(ParameterValues.Checked::ok)
         .map(checked -> known.with("params", ParameterValues.bind(read, checked.values())));
+  }
+
+  /** The sentences at the beginning of a text that fit into a box of a chart; at least one. */
+  public static String firstSentences(String text, int longest) {
+    if (text.length() <= longest) {
+      return text;
+    }
+    List<Integer> ends =
+        SENTENCE_END
+            .matcher(text)
+            .results()
+            .map(MatchResult::end)
+            .filter(end -> isWhole(text.substring(0, end)))
+            .toList();
+    int end =
+        ends.stream()
+            .filter(at -> at <= longest)
+            .reduce(Math::max)
+            .orElse(ends.isEmpty() ? text.length() : ends.getFirst());
+    return text.substring(0, end);
+  }
+
+  private static boolean isWhole(String text) {
+    return text.chars().filter(c -> "‹(（".indexOf(c) >= 0).count()
+        == text.chars().filter(c -> "›)）".indexOf(c) >= 0).count();
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param title for users; empty if it has none
  * @param words what it does, by {@link Kind}
  * @param when the condition without which it is skipped
+ * @param whenInWords that condition, or the condition of a case, for users; otherwise empty
  * @param risk of an action, in one word
  * @param target where it works, if that is not the run's target
  * @param gate the approval request that is asked before it
@@ -39,7 +41,8 @@ public record PlannedStep(
     Optional<String> calls,
     List<String> locks,
     List<String> guards,
-    @Beside Text noUndoText) {
+    @Beside Text noUndoText,
+    String whenInWords) {
   /** What a line is, and which words it has. */
   public enum Kind {
     /** Its name. */
@@ -99,6 +102,8 @@ public record PlannedStep(
   }
 
   public PlannedStep {
+    // An older starter does not send it.
+    whenInWords = Objects.requireNonNullElse(whenInWords, "");
     noUndoText = Text.beside(noUndo.orElse(""), noUndoText);
     words = List.copyOf(words);
     locks = List.copyOf(locks);

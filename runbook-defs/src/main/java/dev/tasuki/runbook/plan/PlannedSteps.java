@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runbook.definition.ChildMode;
 import dev.tasuki.runbook.definition.Cover;
+import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.FormField;
 import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.GuardUse;
@@ -125,7 +126,15 @@ public final class PlannedSteps {
   private void choose(Step.Choose choose, int depth) {
     add(choose, depth, Kind.CHOOSE, List.of());
     for (Step.Case one : choose.cases()) {
-      mark(depth + 1, Kind.CASE, one.title().map(shown::of).orElse(""), one.when().text());
+      add(
+          depth + 1,
+          Kind.CASE,
+          "",
+          one.title().map(shown::of).orElse(""),
+          List.of(one.when().text()),
+          Optional.of(one.when()),
+          Cover.NONE,
+          Called.NOTHING);
       steps(one.steps(), depth + 2);
     }
     if (!choose.otherwise().isEmpty()) {
@@ -230,7 +239,7 @@ public final class PlannedSteps {
         step.name(),
         step.head().title().map(shown::of).orElse(""),
         words,
-        step.head().when().map(when -> when.text()),
+        step.head().when(),
         step.cover(),
         called);
   }
@@ -241,7 +250,7 @@ public final class PlannedSteps {
       String name,
       String title,
       List<String> words,
-      Optional<String> when,
+      Optional<Expression> when,
       Cover cover,
       Called called) {
     lines.add(
@@ -251,7 +260,7 @@ public final class PlannedSteps {
             name,
             title,
             words,
-            when,
+            when.filter(_ -> kind != Kind.CASE).map(Expression::text),
             called.risk(),
             cover.target().map(shown::of),
             cover.gate().map(Gate::ask).map(shown::of),
@@ -260,7 +269,8 @@ public final class PlannedSteps {
             called.calls(),
             cover.allLocks().stream().map(shown::of).toList(),
             cover.guards().stream().map(GuardUse::guard).toList(),
-            called.noUndo().orElse(Text.EMPTY)));
+            called.noUndo().orElse(Text.EMPTY),
+            when.map(shown::when).orElse("")));
   }
 
   /** What only an action has. */

@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.plan;
 
+import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.outline.Outline;
@@ -9,6 +10,11 @@ import dev.tasuki.runbook.outline.PlacedStep;
 @FunctionalInterface
 public interface ShownTemplates {
   String of(Template template);
+
+  /** When a step with this condition runs, in words; empty where only expressions are shown. */
+  default String when(Expression condition) {
+    return "";
+  }
 
   /** For the steps of a block that is called here, which has parameters of its own. */
   default ShownTemplates inside(Step.Block block) {

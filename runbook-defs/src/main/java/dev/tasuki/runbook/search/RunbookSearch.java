@@ -5,6 +5,7 @@ import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runbook.library.ShippedFiles;
 import dev.tasuki.runbook.search.IndexedRunbook.Section;
 import dev.tasuki.runbook.search.IndexedRunbook.Term;
 import dev.tasuki.runbook.trigger.AlertFailure;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -102,11 +104,22 @@ public final class RunbookSearch {
             stem ->
                 having.put(
                     stem, all.stream().filter(one -> one.terms().containsKey(stem)).count()));
-    Question asked = new Question(alerts, category, text, words, SearchText.quotable(text), having);
+    Question asked =
+        new Question(
+            alerts,
+            category,
+            text,
+            words,
+            SearchText.quotable(text),
+            having,
+            BareComplaint.place(text, all));
     List<Scored> left =
         all.stream()
             .filter(
-                one -> category.isEmpty() || one.runbook().definition().category().equals(category))
+                one ->
+                    category.isEmpty()
+                        || ShippedFiles.category(one.runbook().definition().category())
+                            .equals(ShippedFiles.category(category)))
             .map(one -> scored(one, asked))
             .filter(one -> !one.ranked().reasons().isEmpty())
             .collect(Collectors.toCollection(ArrayList::new));
@@ -118,7 +131,14 @@ public final class RunbookSearch {
             .thenComparing(Scored::id);
     List<Ranked> ranked = new ArrayList<>();
     while (!left.isEmpty() && ranked.size() < NEAREST) {
-      Scored best = Collections.min(left, order);
+      Scored first = Collections.min(left, order);
+      boolean due =
+          asked.complaint().equals(OptionalInt.of(ranked.size())) && first.ranked().alerts() == 0;
+      Scored best =
+          left.stream()
+              .filter(one -> due && one.id().equals(BareComplaint.FIRST_RUNBOOK))
+              .findFirst()
+              .orElse(first);
       left.removeIf(one -> one.id().equals(best.id()));
       ranked.add(best.ranked());
       best.about().forEach(stem -> open.merge(stem, ANSWERED, (was, share) -> was * share));
@@ -137,14 +157,26 @@ public final class RunbookSearch {
   public record Found(List<Ranked> fitting, List<Ranked> nearest) {}
 
   /** The search of the command line and of Slack, for key words or for a sentence. */
-  public Found search(List<String> words) {
+  public Found search(List<String> typed) {
+    Found found = searchAsTyped(typed);
+    if (!found.fitting().isEmpty()) {
+      return found;
+    }
+    List<String> corrected = typed.stream().map(new Spelling(all)::corrected).toList();
+    Found meant = corrected.equals(typed) ? found : searchAsTyped(corrected);
+    return meant.fitting().isEmpty() ? found : meant;
+  }
+
+  private Found searchAsTyped(List<String> words) {
     String text = String.join(" ", words);
     boolean sentence = SearchText.isSentence(text);
     List<Ranked> ranked = rank(sentence ? alertNames(text) : words, "", text);
     List<Ranked> nearest = ranked.stream().limit(NEAREST).toList();
     boolean understood =
-        sentence
-            && nearest.stream().anyMatch(one -> one.alerts() > 0 || one.words() >= FEWEST_WORDS);
+        BareComplaint.place(text, all).isPresent()
+            || (sentence
+                && nearest.stream()
+                    .anyMatch(one -> one.alerts() > 0 || one.words() >= FEWEST_WORDS));
     return new Found(
         IntStream.range(0, ranked.size())
             .filter(
@@ -193,7 +225,8 @@ public final class RunbookSearch {
       String text,
       Map<String, String> words,
       Map<String, String> quoted,
-      Map<String, Long> having) {}
+      Map<String, Long> having,
+      OptionalInt complaint) {}
 
   private Scored scored(IndexedRunbook one, Question asked) {
     List<Trigger> triggers = one.runbook().definition().triggers();
@@ -236,6 +269,10 @@ public final class RunbookSearch {
         !typed.isEmpty() && Stream.of(typed.split("\\s+", -1)).allMatch(one.text()::contains);
     if (complete && reasons.isEmpty()) {
       reasons.add(Text.of("its-texts-contain", typed));
+    }
+    if (asked.complaint().isPresent()
+        && one.runbook().definition().id().equals(BareComplaint.FIRST_RUNBOOK)) {
+      reasons.addFirst(Text.of("it-finds-an-unknown-cause"));
     }
     if (!asked.category().isEmpty()) {
       reasons.add(Text.of("it-is-of-the-category", asked.category()));

@@ -1,5 +1,7 @@
 package dev.tasuki.runbook.library;
 
+import dev.tasuki.runbook.plan.ExclusiveSteps;
+import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedStep.Kind;
 import java.util.ArrayList;
@@ -51,16 +53,23 @@ final class RunbookDiagram {
 
   private List<Arrow> draw(List<PlannedStep> steps, List<Arrow> from) {
     List<Arrow> open = from;
-    for (List<PlannedStep> tree : trees(steps)) {
-      PlannedStep step = tree.getFirst();
-      if (step.kind() != Kind.UNDO && tree.stream().anyMatch(RunbookDiagram::drawn)) {
-        List<Arrow> after = tree(tree, open);
-        if (step.when().isEmpty()) {
-          open = after;
-        } else if (!after.isEmpty()) {
-          // The way through the step meets the way around it.
-          open = node("((%s))", " ", Stream.concat(after.stream(), open.stream()).toList());
-        }
+    List<List<PlannedStep>> shown =
+        trees(steps).stream()
+            .filter(
+                tree ->
+                    tree.getFirst().kind() != Kind.UNDO
+                        && tree.stream().anyMatch(RunbookDiagram::drawn))
+            .toList();
+    for (List<List<PlannedStep>> alternatives : ExclusiveSteps.grouped(shown)) {
+      List<Arrow> after = new ArrayList<>();
+      for (List<PlannedStep> tree : alternatives) {
+        after.addAll(tree(tree, open));
+      }
+      if (alternatives.getFirst().getFirst().when().isEmpty()) {
+        open = after;
+      } else if (!after.isEmpty()) {
+        // The ways through the steps meet the way around them.
+        open = node("((%s))", " ", Stream.concat(after.stream(), open.stream()).toList());
       }
     }
     return open;
@@ -76,7 +85,7 @@ final class RunbookDiagram {
   private List<Arrow> tree(List<PlannedStep> tree, List<Arrow> from) {
     PlannedStep step = tree.getFirst();
     String name = RunbookPage.name(step);
-    List<Arrow> open = step.when().map(when -> labelled(from, condition(when))).orElse(from);
+    List<Arrow> open = step.when().isPresent() ? labelled(from, step.whenInWords()) : from;
     if (step.gate().isPresent()) {
       open = labelled(node("{{%s}}", step.gate().get(), open), language.say("approved", "承認"));
     }
@@ -85,7 +94,13 @@ final class RunbookDiagram {
           draw(inside(tree), node(RunbookPage.changes(step) ? "[%s]" : "(%s)", name, open));
       case ASK -> node("{{%s}}", step.title().isEmpty() ? step.words().get(1) : name, open);
       case FINISH -> {
-        node("([%s])", step.words().get(0) + ": " + step.words().get(1), open);
+        node(
+            "([%s])",
+            step.words().get(0)
+                + (step.words().size() > 2 ? " → " + step.words().get(2) : "")
+                + ": "
+                + (step.title().isEmpty() ? step.words().get(1) : name),
+            open);
         yield List.of();
       }
       case CHOOSE ->
@@ -104,17 +119,6 @@ final class RunbookDiagram {
     };
   }
 
-  /** As it is written, without what only says where a value comes from. */
-  private String condition(String when) {
-    return language.say("if ", "条件: ")
-        + when.strip()
-            .replace("run.mode == \"diagnose\"", language.say("diagnosing", "診断モード"))
-            .replaceAll("\\b(steps|vars|params)\\.", "")
-            .replace("&&", "and")
-            .replace("||", "or")
-            .replaceAll("!(?!=)", "not ");
-  }
-
   private List<Arrow> choice(List<PlannedStep> tree, List<Arrow> fork) {
     List<Arrow> open = new ArrayList<>();
     List<PlannedStep> otherwise = List.of();
@@ -122,10 +126,7 @@ final class RunbookDiagram {
     for (List<PlannedStep> branch : trees(inside(tree))) {
       switch (branch.getFirst().kind()) {
         case CASE ->
-            open.addAll(
-                draw(
-                    inside(branch),
-                    labelled(fork, condition(branch.getFirst().words().getFirst()))));
+            open.addAll(draw(inside(branch), labelled(fork, branch.getFirst().whenInWords())));
         case OTHERWISE -> otherwise = inside(branch);
         default -> lastly = branch;
       }
@@ -158,13 +159,9 @@ final class RunbookDiagram {
 
   private String quoted(String words, int longest) {
     String line =
-        words
-            .replaceAll("\\s+", " ")
-            .replaceFirst("^(?=.{%1$d})(.{40,%1$d}) .{15,}$".formatted(longest), "$1 …");
-    if (language == PageLanguage.JAPANESE) {
-      // Japanese has few spaces to cut at, so the label ends with a sentence.
-      line = line.replaceFirst("^(?=.{60})(.{10,}?[。？]).{15,}$", "$1 …");
-    }
+        KnownText.firstSentences(
+            words.replaceAll("\\s+", " "),
+            language == PageLanguage.JAPANESE ? longest * 2 / 3 : longest);
     return '"'
         + line.replaceAll("[\"`]", "'")
             .replace("<", "#lt;")

@@ -6,9 +6,9 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Template;
-import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.parse.Limit;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedStep.Kind;
 import dev.tasuki.runbook.plan.PlannedSteps;
@@ -22,15 +22,12 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The page of one shipped runbook in {@code docs/runbooks}. */
 final class RunbookPage {
-  private static final Pattern COUNTED =
-      Pattern.compile("counted\\((.+?), [\"']([\\w ]+)[\"'](?:, [\"']([\\w ]+)[\"'])?\\)");
+
   static final String GENERATED =
       "<!-- Written by RunbookPagesTest with -Dtasuki.write-docs=true. -->\n";
 
@@ -43,7 +40,8 @@ final class RunbookPage {
   String of(CheckedRunbook runbook) {
     PinnedRunbook pinned = runbook.pin(language.code());
     RunbookDefinition it = pinned.definition();
-    List<PlannedStep> steps = PlannedSteps.of(pinned, RunbookPage::shown);
+    KnownText known = KnownText.beforeAnyStart(it, Locale.of(language.code()));
+    List<PlannedStep> steps = PlannedSteps.of(pinned, known);
     List<String> premise = it.premise().stream().map(use -> use.guard()).toList();
     String page =
         GENERATED
@@ -77,7 +75,7 @@ final class RunbookPage {
                                 premise.contains(guard.id())
                                     ? language.say("premise", "前提条件")
                                     : language.say("guard", "ガード"),
-                                shown(new Template(guard.title())))))
+                                known.of(new Template(guard.title())))))
             + table(
                 language.say("When it refuses or is held", "実行を拒否または保留する場合"),
                 language.say("what it says", "メッセージ"),
@@ -146,33 +144,6 @@ final class RunbookPage {
         ? ""
         : "\n## %s\n\n| %s |\n|%s|\n%s"
             .formatted(heading, columns, columns.replaceAll("[^|]+", " --- "), body);
-  }
-
-  /** A value that only a run knows stands as its name in capitals. */
-  private static String shown(Template template) {
-    return TemplateText.parse(template.text()).parts().stream()
-        .map(
-            part ->
-                switch (part) {
-                  case TemplateText.Code code -> shown(code.text());
-                  case TemplateText.Literal plain -> plain.text();
-                })
-        .collect(Collectors.joining());
-  }
-
-  private static String shown(String code) {
-    Matcher counted = COUNTED.matcher(code);
-    if (counted.matches()) {
-      String several = counted.group(3) == null ? counted.group(2) + "s" : counted.group(3);
-      return shown(counted.group(1)) + " " + several;
-    }
-    return code.matches("[\\w.]+")
-        ? code.replaceFirst("(\\.inWords|InWords)?\\.(en|ja)$", "")
-            .replaceFirst("(?<!^params|^vars)\\.name$", "")
-            .replaceFirst(".*\\.", "")
-            .replaceAll("(?<=[a-z])(?=[A-Z])", "_")
-            .toUpperCase(Locale.ROOT)
-        : "…";
   }
 
   static boolean changes(PlannedStep step) {

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,9 +78,7 @@ final class RunbookPagesTest {
         it.symptoms().isEmpty() && it.temporary().isPresent() ? List.of(it.title()) : it.symptoms();
     assertThat(symptoms).as("symptoms of %s", it.id()).isNotEmpty();
     return List.of(
-        Objects.requireNonNull(ShippedFiles.folders().get(it.id())),
-        String.join(language.say("; ", "、"), symptoms),
-        link(it.id(), language));
+        it.category(), String.join(language.say("; ", "、"), symptoms), link(it.id(), language));
   }
 
   private static Stream<List<String>> alerts(RunbookDefinition it, PageLanguage language) {

@@ -155,6 +155,7 @@ final class ShippedFilesTest {
     assertThat(configured(folder, "shipped: [node-replace]").runbooks())
         .containsOnlyKeys("node-replace");
     assertThat(configured(folder, "shipped: [nodes]").runbooks().keySet())
+        .isEqualTo(configured(folder, "shipped: [node]").runbooks().keySet())
         .isNotEmpty()
         .allMatch(id -> "nodes".equals(ShippedFiles.folders().get(id)));
     assertThat(configured(folder, "shipped: [node-replac]").problems())

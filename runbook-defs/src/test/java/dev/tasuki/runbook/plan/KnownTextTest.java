@@ -10,6 +10,7 @@ import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -59,8 +60,12 @@ class KnownTextTest {
   @Test
   void aBlockIsToldWithWhatItsCallerGivesAndNotWithTheRunsParameterOfTheSameName() {
     Bindings start = Bindings.of(Map.of("params", Map.of("name", "n1", "nodePool", "web")));
-    assertThat(titles(KnownText.inWords(start))).containsExactly("n1 for …", "web, WHY, 1m30s");
-    assertThat(PlannedSteps.of(runbook().pin(), KnownText.withExpressions(start)))
+    assertThat(titles(KnownText.inWords(runbook().definition(), start, Locale.ENGLISH)))
+        .containsExactly("n1 for ‹ID›", "web, ‹ID›, 1m30s");
+    assertThat(
+            PlannedSteps.of(
+                runbook().pin(),
+                KnownText.withExpressions(runbook().definition(), start, Locale.ENGLISH)))
         .extracting(PlannedStep::title)
         .containsExactly("n1 for <run.id>", "web, <params.why>, 1m30s");
   }
@@ -68,8 +73,10 @@ class KnownTextTest {
   @Test
   void anEmptyParameterLeavesNoHoleInASentence() {
     Bindings start = Bindings.of(Map.of("params", Map.of("name", "")));
-    assertThat(KnownText.inWords(start).of(new Template("Switch to ${params.name} now")))
-        .isEqualTo("Switch to … now");
+    assertThat(
+            KnownText.inWords(runbook().definition(), start, Locale.ENGLISH)
+                .of(new Template("Switch to ${params.name} now")))
+        .isEqualTo("Switch to ‹name› now");
   }
 
   @Test
@@ -84,13 +91,13 @@ class KnownTextTest {
             StandardCatalogue.get());
     CheckedRunbook runbook = checked.runbooks().firstEntry().getValue();
     assertThat(List.of(runbook.pin(), runbook.pin("ja")))
-        .extracting(pin -> PlannedSteps.of(pin, KnownText.beforeAnyStart()).getFirst().title())
+        .extracting(pin -> PlannedSteps.of(pin, Template::text).getFirst().title())
         .containsExactly("Save $5", "節約する");
   }
 
   @Test
-  void beforeAnyStartAParameterStandsInCapitals() {
-    assertThat(titles(KnownText.beforeAnyStart()))
-        .containsExactly("NAME for …", "NODE_POOL, WHY, 1m30s");
+  void beforeAnyStartAParameterStandsByItsName() {
+    assertThat(titles(KnownText.beforeAnyStart(runbook().definition(), Locale.ENGLISH)))
+        .containsExactly("‹name› for ‹ID›", "‹node pool›, ‹ID›, 1m30s");
   }
 }

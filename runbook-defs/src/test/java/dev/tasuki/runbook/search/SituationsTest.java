@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -97,5 +98,63 @@ final class SituationsTest {
   @Test
   void anAlertThatASentenceNamesComesFirst() {
     assertThat(typed("ノードのディスクを広げた後からKubeJobFailedが出ている")).startsWith("batch-rerun");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "crashlop, crashloop",
+    "certifcate, certificate",
+    "lamdba throttled, lambda throttled",
+    "volumme, volume",
+    "dynamodv, dynamodb"
+  })
+  void aWordWithATypingErrorFindsWhatTheRightOneFinds(String wrong, String right) {
+    assertThat(typed(wrong)).isNotEmpty().isEqualTo(typed(right));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "checkout is failing",
+        "the cart service is broken",
+        "orders are failing",
+        "the storefront is slow",
+        "invoicing returns errors",
+        "our app is down",
+        "カートが動かない"
+      })
+  void aFailureWithoutATechnicalSymptomLeadsToTheDiagnosisOfWorkloads(String text) {
+    assertThat(typed(text)).startsWith("workload-diagnose");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lambda is failing, lambda-failure-recover",
+    "the node is down, node-replace",
+    "the CronJob is failing, batch-rerun"
+  })
+  void aFailureOfANamedComponentLeadsToItsOwnRunbook(String text, String id) {
+    assertThat(typed(text).stream().limit(3)).contains(id);
+    assertThat(typed(text).getFirst()).isNotEqualTo("workload-diagnose");
+  }
+
+  @Test
+  void aCategoryHasOneNameAndTheNameOfItsFolderIsAnAlias() {
+    assertThat(SHIPPED)
+        .allSatisfy(
+            runbook ->
+                assertThat(
+                        ShippedFiles.category(
+                            ShippedFiles.folders().getOrDefault(runbook.definition().id(), "")))
+                    .isEqualTo(runbook.definition().category()));
+    assertThat(ids(SEARCH.rank(List.of(), "nodes", "")))
+        .contains("node-replace", "node-load-relieve")
+        .isEqualTo(ids(SEARCH.rank(List.of(), "node", "")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"payments is down", "search is not working", "決済が失敗している"})
+  void aNameThatMayBeAComponentOrAServiceLeadsToBoth(String text) {
+    assertThat(typed(text).stream().limit(3)).contains("workload-diagnose");
   }
 }

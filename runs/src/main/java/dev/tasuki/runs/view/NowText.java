@@ -64,7 +64,10 @@ public final class NowText {
     }
     if (view.state() == RunState.HELD && !view.held().isEmpty()) {
       Held first = view.held().getFirst();
-      return messages.text("now.held", first.path(), String.join(", ", first.ways()));
+      return messages.text(
+          "now.held",
+          StepHeading.named(view, first.path(), language),
+          String.join(", ", first.ways()));
     }
 
     if (!view.questions().isEmpty()) {
@@ -83,7 +86,7 @@ public final class NowText {
       return messages.text("now.begins");
     }
     StepView last = under.getLast();
-    String title = last.title().isEmpty() ? last.path() : last.title();
+    String title = StepHeading.text(last, messages);
     return messages.text(
         view.state() == RunState.UNDOING ? "now.undoes" : "now.runs",
         title,

@@ -11,7 +11,7 @@ import java.util.Locale;
  * A step as responders are told of it.
  *
  * @param depth among the steps that are shown
- * @param text its title; else its name, or what kind of step it is
+ * @param text its title; else what its action does, or what kind of step it is
  */
 public record StepHeading(StepView step, int depth, String text) {
   /** Without the steps that only an author cares about. */
@@ -41,7 +41,7 @@ public record StepHeading(StepView step, int depth, String text) {
   }
 
   /** A step without a title has its path there, and after it what it works on. */
-  private static boolean isTitled(StepView step) {
+  public static boolean isTitled(StepView step) {
     return !step.title().isEmpty() && !(step.title() + " ").startsWith(step.path() + " ");
   }
 
@@ -63,13 +63,30 @@ public record StepHeading(StepView step, int depth, String text) {
       int index = Integer.parseInt(step.path().substring(step.path().lastIndexOf('.') + 1));
       return name.isBlank() ? messages.text("form.item", index + 1) : TerminalText.line(name);
     }
-    if (step.unnamed() && step.action().isEmpty()) {
-      return switch (step.kind()) {
-        case "assert", "wait", "finish" -> messages.text("kind." + step.kind());
-        default -> messages.text("kind.other");
-      };
+    String subject =
+        TerminalText.line(
+                step.title().substring(Math.min(step.path().length(), step.title().length())))
+            .strip();
+    return untitled(step.kind(), step.action(), messages)
+        + (subject.isEmpty() ? "" : ": " + subject);
+  }
+
+  /** What a step is called by its action, or by its kind if {@code action} is empty. */
+  public static String untitled(String kind, String action, Locale language) {
+    return untitled(kind, action, Messages.of(StepHeading.class, language));
+  }
+
+  private static String untitled(String kind, String action, Messages messages) {
+    if (action.isEmpty()) {
+      return messages.text(messages.has("kind." + kind) ? "kind." + kind : "kind.other");
     }
-    String title = step.title().isEmpty() ? step.path() : step.title();
-    return TerminalText.line(title.substring(step.path().lastIndexOf('/') + 1));
+    return messages.has("action." + action)
+        ? messages.text("action." + action)
+        : messages.text("kind.action", TerminalText.line(action));
+  }
+
+  /** What one step is called, whether {@link #of} shows it or not. */
+  public static String text(StepView step, Locale language) {
+    return text(step, Messages.of(StepHeading.class, language));
   }
 }

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,6 +35,11 @@ public final class PlannedGates {
     this.configuration = configuration;
     this.policies = new GatePolicies(configuration);
     this.targets = targets;
+  }
+
+  /** The language in which runs begin, and so that of their approval requests. */
+  public Locale language() {
+    return configuration.language();
   }
 
   /**

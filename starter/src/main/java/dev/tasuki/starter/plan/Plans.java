@@ -10,6 +10,7 @@ import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedSteps;
 import dev.tasuki.runbook.plan.ShownTemplates;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,6 +28,7 @@ public final class Plans {
    * The plan of a start.
    *
    * @param changing whose changes are listed: the runbook itself, or what it runs over a ring
+   * @param language of the runbook's texts
    */
   public static PlanAnswer of(
       PinnedRunbook runbook,
@@ -34,7 +36,8 @@ public final class Plans {
       Target target,
       SortedMap<String, Object> parameters,
       Gates gates,
-      List<String> open) {
+      List<String> open,
+      Locale language) {
     Bindings bindings =
         Bindings.of(
             Map.of(
@@ -55,16 +58,17 @@ public final class Plans {
                         target.id().orElse(""),
                         "eks",
                         target.eks().orElse("")))));
-    KnownText inWords = KnownText.inWords(bindings);
+
     return new PlanAnswer(
         runbook.definition().id(),
         runbook.definition().title(),
         runbook.digest(),
         target,
         parameters,
-        PlannedChanges.of(changing, inWords),
-        PlannedSteps.of(runbook, KnownText.withExpressions(bindings)),
-        gates.of(runbook, inWords),
+        PlannedChanges.of(changing, KnownText.inWords(changing.definition(), bindings, language)),
+        PlannedSteps.of(
+            runbook, KnownText.withExpressions(runbook.definition(), bindings, language)),
+        gates.of(runbook, KnownText.inWords(runbook.definition(), bindings, language)),
         open,
         runbook.allSettings());
   }

@@ -174,7 +174,8 @@ public final class Runs {
                 person.name(),
                 start.occasion().flatMap(Occasion::severity),
                 shown),
-        index.openBeside("", start.target().name(), visibleTo(person)));
+        index.openBeside("", start.target().name(), visibleTo(person)),
+        gates.language());
   }
 
   /**

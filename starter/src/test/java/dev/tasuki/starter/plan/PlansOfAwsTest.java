@@ -9,6 +9,7 @@ import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.values.yaml.SourceText;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,8 @@ final class PlansOfAwsTest {
             new Target("prod", "account", "prod", "eu-west-1", "production", "@sre"),
             new TreeMap<>(Map.of("database", "orders")),
             (_, _) -> List.of(),
-            List.of());
+            List.of(),
+            Locale.ENGLISH);
     assertThat(plan.changes())
         .extracting(PlanAnswer.Change::title)
         .containsExactly("rds CreateDBClusterSnapshot");

@@ -45,6 +45,11 @@ public final class Messages {
         : new MessageFormat(pattern, bundle.getLocale()).format(arguments);
   }
 
+  /** Whether the package has a text of this key. */
+  public boolean has(String key) {
+    return bundle.containsKey(key);
+  }
+
   /** Never falls back to the machine's own language. */
   private static final class ExactLocale extends ResourceBundle.Control {
     @Override

@@ -1,6 +1,7 @@
 package dev.tasuki.starter.console.run;
 
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.starter.console.PageWords;
@@ -8,6 +9,7 @@ import dev.tasuki.starter.console.Tone;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,11 +30,13 @@ public record StepRow(
   private static final int WHOLE = 1_000;
   private static final int NARROWEST = 12;
 
-  static List<StepRow> of(RunView run, Instant now) {
+  static List<StepRow> of(RunView run, Instant now, Locale language) {
     Instant end = run.ended().orElse(now);
     long total = Math.max(1, Duration.between(run.started(), end).toMillis());
     return StepView.folded(run.steps()).stream()
-        .filter(step -> !step.quiet() && !(untitled(step) && step.state() == StepState.SKIPPED))
+        .filter(
+            step ->
+                !step.quiet() && (StepHeading.isTitled(step) || step.state() != StepState.SKIPPED))
         .map(
             step -> {
               Optional<Duration> took =
@@ -45,7 +49,7 @@ public record StepRow(
                   took.map(it -> Math.max(NARROWEST, it.toMillis() * WHOLE / total)).orElse(0L);
               return new StepRow(
                   step,
-                  title(step),
+                  title(step, language),
                   took,
                   Math.clamp(from, 0, WHOLE - NARROWEST),
                   width,
@@ -76,20 +80,22 @@ public record StepRow(
         .findFirst();
   }
 
-  /** The title of the step with this path; the path if it has none. */
-  public static String title(RunView run, String path) {
+  /** What the step with this path is called; the path if the run does not show it. */
+  public static String title(RunView run, String path, Locale language) {
     return run.steps().stream()
         .filter(step -> step.path().equals(path))
         .findFirst()
-        .map(StepRow::title)
+        .map(step -> title(step, language))
         .orElse(path);
   }
 
-  private static boolean untitled(StepView step) {
-    return step.title().isEmpty() || step.title().equals(step.path());
-  }
-
-  private static String title(StepView step) {
-    return untitled(step) ? step.path().substring(step.path().lastIndexOf('/') + 1) : step.title();
+  /**
+   * The words for a kind of step also stand within sentences, so they begin with a small letter.
+   */
+  private static String title(StepView step, Locale language) {
+    String text = StepHeading.text(step, language);
+    boolean byKind =
+        !StepHeading.isTitled(step) && step.action().isEmpty() && !step.kind().equals("item");
+    return byKind ? text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1) : text;
   }
 }

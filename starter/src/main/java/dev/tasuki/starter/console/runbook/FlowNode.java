@@ -1,10 +1,11 @@
 package dev.tasuki.starter.console.runbook;
 
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.runbook.plan.ExclusiveSteps;
+import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedStep.Kind;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
-import dev.tasuki.starter.text.Bounded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,18 +15,23 @@ import java.util.stream.Stream;
  *
  * @param shape {@code read}, {@code wait}, {@code change}, {@code ask}, {@code run}, {@code end};
  *     or with boxes inside {@code gate}, {@code loop}, {@code group}, {@code finally}, {@code fork}
- *     and {@code branch}
+ *     with its {@code branch} boxes, and {@code cases}, of whose boxes at most one runs
  * @param word the risk of a change, the outcome of an end; otherwise empty
- * @param conditional whether it runs only under a condition
+ * @param when the condition without which it is skipped, in words; otherwise empty
+ * @param next the runbook that an end hands over to; otherwise empty
  */
 public record FlowNode(
-    String shape, String label, String word, boolean conditional, List<FlowNode> inside) {
-  private static final int LONGEST = 110;
+    String shape, String label, String word, String when, String next, List<FlowNode> inside) {
+  private static final int LONGEST = 160;
+
+  /** More branches than these do not fit side by side. */
+  private static final int WIDEST = 3;
 
   static List<FlowNode> of(List<PlannedStep> steps) {
     List<FlowNode> nodes = new ArrayList<>();
-    for (List<PlannedStep> tree : trees(steps)) {
-      for (FlowNode node : gated(tree)) {
+    for (List<List<PlannedStep>> group :
+        ExclusiveSteps.grouped(trees(steps).stream().filter(FlowNode::isDrawn).toList())) {
+      for (FlowNode node : alternatives(group)) {
         if (!(node.isRead() && !nodes.isEmpty() && nodes.getLast().isRead())) {
           nodes.add(node);
         }
@@ -34,14 +40,59 @@ public record FlowNode(
     return nodes;
   }
 
+  private static boolean isDrawn(List<PlannedStep> tree) {
+    return !List.of(Kind.SET, Kind.ASSERT).contains(tree.getFirst().kind());
+  }
+
+  private static List<FlowNode> alternatives(List<List<PlannedStep>> group) {
+    List<FlowNode> all = group.stream().flatMap(tree -> gated(tree).stream()).toList();
+    List<FlowNode> cases = all.stream().filter(node -> !node.isRead()).toList();
+    if (group.size() < 2 || cases.size() != group.size()) {
+      return all;
+    }
+    if (cases.size() > WIDEST || cases.stream().allMatch(node -> node.shape().equals("end"))) {
+      return List.of(new FlowNode("cases", "", "", "", "", cases));
+    }
+    return List.of(
+        new FlowNode("fork", "", "", "", "", cases.stream().map(FlowNode::asBranch).toList()));
+  }
+
+  private FlowNode asBranch() {
+    return new FlowNode(
+        "branch",
+        when,
+        "case",
+        "",
+        "",
+        shape.equals("group") && label.isEmpty() ? inside : List.of(always()));
+  }
+
+  private FlowNode always() {
+    return new FlowNode(shape, label, word, "", next, inside);
+  }
+
   private static List<FlowNode> gated(List<PlannedStep> tree) {
     PlannedStep step = tree.getFirst();
     List<FlowNode> nodes = nodes(step, tree.subList(1, tree.size()));
-    return step.gate().map(ask -> List.of(node("gate", ask, "", step, nodes))).orElse(nodes);
+    return step.gate()
+        .map(
+            ask ->
+                List.of(
+                    node(
+                        "gate",
+                        ask,
+                        "",
+                        step,
+                        nodes.stream()
+                            .map(
+                                node ->
+                                    node.when().equals(step.whenInWords()) ? node.always() : node)
+                            .toList())))
+        .orElse(nodes);
   }
 
   private static List<FlowNode> nodes(PlannedStep step, List<PlannedStep> below) {
-    String name = step.title().isEmpty() ? step.step() : step.title();
+    String name = step.title();
     return switch (step.kind()) {
       case ACTION -> Stream.concat(Stream.of(action(step, name)), of(below).stream()).toList();
       case RUN ->
@@ -58,7 +109,13 @@ public record FlowNode(
                   "ask", step.title().isEmpty() ? step.words().get(1) : name, "", step, List.of()));
       case FINISH ->
           List.of(
-              node("end", legible(step.words().get(1)), step.words().getFirst(), step, List.of()));
+              new FlowNode(
+                  "end",
+                  cut(step.title().isEmpty() ? step.words().get(1) : name),
+                  step.words().getFirst(),
+                  step.whenInWords(),
+                  step.words().size() > 2 ? step.words().get(2) : "",
+                  List.of()));
       case WAIT ->
           List.of(
               node(
@@ -78,14 +135,18 @@ public record FlowNode(
     };
   }
 
-  private static FlowNode action(PlannedStep step, String name) {
+  private static FlowNode action(PlannedStep step, String title) {
+    String name =
+        title.isEmpty()
+            ? step.words().getFirst() + step.calls().map(call -> " " + call).orElse("")
+            : title;
     String risk = step.risk().orElse(Risk.READ.word());
     if (ApprovalRequestMessage.risk(risk).changes()) {
       return node("change", name, risk, step, List.of());
     }
     return step.words().size() > 2
         ? node("wait", name, "", step, List.of())
-        : new FlowNode("read", "", "", false, List.of());
+        : new FlowNode("read", "", "", "", "", List.of());
   }
 
   private static List<FlowNode> fork(PlannedStep step, List<PlannedStep> below) {
@@ -103,9 +164,12 @@ public record FlowNode(
         branches.add(
             new FlowNode(
                 "branch",
-                head.kind() == Kind.CASE ? cut(head.title()) : "",
+                head.kind() == Kind.CASE
+                    ? cut(head.title().isEmpty() ? head.whenInWords() : head.title())
+                    : "",
                 word,
-                false,
+                "",
+                "",
                 of(tree)));
       }
     }
@@ -126,16 +190,12 @@ public record FlowNode(
 
   private static FlowNode node(
       String shape, String label, String word, PlannedStep step, List<FlowNode> inside) {
-    return new FlowNode(shape, cut(label), word, step.when().isPresent(), inside);
+    return new FlowNode(shape, cut(label), word, step.whenInWords(), "", inside);
   }
 
-  /** Empty for a result that is mostly values, which only a run knows. */
-  private static String legible(String result) {
-    return result.indexOf('…') == result.lastIndexOf('…') ? result : "";
-  }
-
+  /** The whole sentences that fit, and at least the first. */
   private static String cut(String label) {
-    return Bounded.line(label, LONGEST);
+    return KnownText.firstSentences(label, LONGEST);
   }
 
   /** Each step of the outermost level, followed by those inside it. */

@@ -4,9 +4,7 @@ import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.starter.console.form.ActionForm;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** The page of a runbook: its flow, and the form that leads to a plan. */
 public record RunbookScreen(
@@ -28,16 +26,5 @@ public record RunbookScreen(
    * @param edit leads back to the form
    */
   public record Plan(
-      String title, PlanAnswer plan, StartRequest request, ActionForm start, ActionForm edit) {
-    /** Once what several cases of the runbook have in common. */
-    public List<PlanAnswer.Change> changes() {
-      Map<List<Object>, PlanAnswer.Change> distinct = new LinkedHashMap<>();
-      for (PlanAnswer.Change it : plan.changes()) {
-        String name = it.title().isEmpty() ? it.step() : it.title();
-        distinct.putIfAbsent(
-            List.of(name, it.action(), it.risk(), it.gate().isPresent(), it.undo()), it);
-      }
-      return List.copyOf(distinct.values());
-    }
-  }
+      String title, PlanAnswer plan, StartRequest request, ActionForm start, ActionForm edit) {}
 }

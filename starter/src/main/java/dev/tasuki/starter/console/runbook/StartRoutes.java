@@ -10,9 +10,10 @@ import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.RunbookDefinition;
-import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedSteps;
+import dev.tasuki.runs.finding.FixOffer;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PagePaths;
@@ -47,7 +48,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** From a runbook's form to its plan, and from the confirmed plan to the run. */
@@ -55,8 +55,6 @@ import java.util.stream.Stream;
 @ConsoleOn
 @ExecuteOn(TaskExecutors.BLOCKING)
 final class StartRoutes {
-  private static final Pattern EXPRESSION =
-      Pattern.compile("\\$\\{(?:\\s*params\\.(\\w+)\\s*|(?:[^{}]|\\{[^{}]*})*+)}");
 
   private final TasukiConfiguration configuration;
   private final Visits visits;
@@ -145,7 +143,9 @@ final class StartRoutes {
         new RunbookScreen(
             runbook,
             startable.risk(),
-            FlowNode.of(PlannedSteps.of(pinned, StartRoutes::shown)),
+            FlowNode.of(
+                PlannedSteps.of(
+                    pinned, KnownText.beforeAnyStart(pinned.definition(), words.language()))),
             form));
   }
 
@@ -227,7 +227,14 @@ final class StartRoutes {
             ? from.flatMap(
                     run -> run.proposals().stream().skip(query.number("proposal")).findFirst())
                 .map(RunView.Proposal::parameters)
-            : from.map(RunView::parametersForExecution);
+            : from.map(
+                run ->
+                    query
+                        .find("offer")
+                        .flatMap(
+                            _ -> FixOffer.of(run).stream().skip(query.number("offer")).findFirst())
+                        .map(FixOffer::parameters)
+                        .orElseGet(run::parametersForExecution));
     return new StartRequest(
         id,
         from.map(run -> run.target().name()).or(() -> query.find("target")),
@@ -245,12 +252,5 @@ final class StartRoutes {
             ? configuration.clusters().keySet()
             : configuration.accounts().keySet();
     return Stream.concat(own.stream(), configuration.rings().keySet().stream()).toList();
-  }
-
-  /** A parameter by its name; nothing of any other expression. */
-  private static String shown(Template template) {
-    return EXPRESSION
-        .matcher(template.text())
-        .replaceAll(found -> found.group(1) == null ? "…" : "‹$1›");
   }
 }

@@ -17,15 +17,11 @@ import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The plan of a start, for the person who asks for it in Slack. */
 final class PlanWords {
   private static final int MOST = 15;
   private static final int LONGEST = 300;
-
-  /** How a plan writes a value that only the run will know, such as {@code <item.number>}. */
-  private static final Pattern PLACEHOLDER = Pattern.compile("<[A-Za-z]\\w*(?:\\.\\w+)+>");
 
   private final Messages messages;
 
@@ -74,7 +70,7 @@ final class PlanWords {
     }
     lines.add(messages.text(plan.changes().isEmpty() ? "plan.nothing" : "plan.changes"));
     // Branches of a runbook often have the same steps and the same approvers.
-    List<String> changes = plan.changes().stream().map(this::change).distinct().toList();
+    List<String> changes = plan.distinctChanges().stream().map(this::change).distinct().toList();
     changes.stream().limit(MOST).forEach(change -> lines.add("• " + change));
     more(lines, changes.size());
     lines.addAll(
@@ -118,10 +114,15 @@ final class PlanWords {
   }
 
   private String change(PlanAnswer.Change change) {
-    String what =
-        PLACEHOLDER
-            .matcher(change.title().isEmpty() ? change.step() : change.title())
-            .replaceAll("…");
+    return change.when().isEmpty()
+        ? what(change)
+        : what(change)
+            + "\n    "
+            + messages.text("plan.when", shown(String.join(" · ", change.when())));
+  }
+
+  private String what(PlanAnswer.Change change) {
+    String what = change.title().isEmpty() ? change.step() : change.title();
     if (!Bookkeeping.changesSystem(change.action()) && change.gate().isEmpty()) {
       return messages.text("plan.records", shown(what));
     }

@@ -38,7 +38,7 @@ final class StepViews {
   record Window(List<StepView> steps, int before, int after) {}
 
   List<StepView> all() {
-    List<StepView> steps = of(run.tree.body(), run::label);
+    List<StepView> steps = of(run.tree.body(), this::label);
     addOwnEnd(steps);
     return steps;
   }
@@ -76,9 +76,19 @@ final class StepViews {
 
   private String title(Node node) {
     StepView last = ended.get(node.path);
-    return last != null && last.ended().equals(run.step(node).ended)
-        ? last.title()
-        : run.label(node);
+    return last != null && last.ended().equals(run.step(node).ended) ? last.title() : label(node);
+  }
+
+  /** One call of AWS is told from another by its operation. */
+  private String label(Node node) {
+    String label = run.label(node);
+    if (!(node.step instanceof Step.Action action) || !(label + " ").startsWith(node.path + " ")) {
+      return label;
+    }
+    return action
+        .awsOperation()
+        .map(operation -> node.path + " " + operation + label.substring(node.path.length()))
+        .orElse(label);
   }
 
   /** What stands aside is shown behind its step. */
@@ -113,7 +123,7 @@ final class StepViews {
   private void addAside(Node node, List<StepView> steps) {
     StepMemory memory = run.memory.steps.get(node.path);
     if (memory != null && memory.started.isPresent()) {
-      steps.add(step(node, run.label(node)));
+      steps.add(step(node, label(node)));
     }
     node.children.forEach(child -> addAside(child, steps));
   }

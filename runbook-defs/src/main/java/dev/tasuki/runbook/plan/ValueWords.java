@@ -1,0 +1,166 @@
+package dev.tasuki.runbook.plan;
+
+import dev.tasuki.runbook.expression.ExpressionTree;
+import dev.tasuki.runbook.expression.ExpressionTree.Call;
+import dev.tasuki.runbook.expression.ExpressionTree.Constant;
+import dev.tasuki.runbook.expression.ExpressionTree.Field;
+import dev.tasuki.runbook.expression.ExpressionTree.Loop;
+import dev.tasuki.runbook.expression.ExpressionTree.Name;
+import dev.tasuki.values.message.Messages;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Says what an expression will give, such as {@code ‹version›} for {@code steps.fn.version}. */
+final class ValueWords {
+  private static final Set<String> ROOTS =
+      Set.of("params", "vars", "steps", "limits", "result", "run");
+
+  /** Fields that only choose the form of a value. */
+  private static final Set<String> FORMS = Set.of("en", "ja", "inWords");
+
+  /** Fields that read worse with the name of their owner. */
+  private static final Set<String> UNQUALIFIED = Set.of("before", "after", "object", "most");
+
+  private static final int MOST_SOURCES = 5;
+
+  private final ValueSources sources;
+  private final Messages messages;
+  private final Terms terms;
+
+  /** What a value is called, and whether that tells a reader little. */
+  private record Noun(String text, boolean vague) {}
+
+  ValueWords(ValueSources sources, Locale language) {
+    this.sources = sources;
+    this.messages = Messages.of(ValueWords.class, language);
+    this.terms = new Terms(language);
+  }
+
+  /** What stands in a text in the place of this expression. */
+  String inText(String code) {
+    return ExpressionTree.written(code)
+        .map(this::inText)
+        .orElseGet(() -> messages.text("value", messages.text("value.any")));
+  }
+
+  private String inText(ExpressionTree tree) {
+    if (tree instanceof Constant constant) {
+      return constant.value().toString();
+    }
+    if (tree instanceof Call call) {
+      List<ExpressionTree> given = call.arguments();
+      if (call.function().equals("_?_:_") && call.any(ValueWords::isWritten)) {
+        return either(inText(given.get(1)), inText(given.get(2)));
+      }
+      if (call.function().equals("_+_") && call.any(ValueWords::isWritten)) {
+        return inText(given.getFirst()) + inText(given.getLast());
+      }
+      if (call.function().equals("counted") && given.size() > 1) {
+        return messages.text("value", messages.text("value.count"))
+            + " "
+            + inText(given.getLast())
+            + (given.size() == 2 ? "s" : "");
+      }
+    }
+    return messages.text("value", Terms.spaced(noun(tree)));
+  }
+
+  private static boolean isWritten(ExpressionTree tree) {
+    return tree instanceof Constant constant && constant.value() instanceof String;
+  }
+
+  private String either(String one, String other) {
+    if (one.isBlank() || other.isBlank()) {
+      String text = one + other;
+      return (text.startsWith(" ") || text.startsWith(",") ? " " : "")
+          + messages.text("value.possibly", text.replaceFirst("^[,、]", "").strip())
+          + (text.endsWith(" ") ? " " : "");
+    }
+    return (one.startsWith(" ") ? " " : "")
+        + (one.equals(other) ? one.strip() : messages.text("value.either", bare(one), bare(other)));
+  }
+
+  private static String bare(String text) {
+    return text.strip().replaceFirst("^‹([^‹›]*)›$", "$1");
+  }
+
+  /** What the value is called, without marks. */
+  String noun(ExpressionTree tree) {
+    return noun(tree, sources, MOST_SOURCES).text();
+  }
+
+  private Noun noun(ExpressionTree tree, ValueSources scope, int sourcesLeft) {
+    if (tree instanceof Call call && call.function().equals("size")) {
+      Noun counted = noun(call.arguments().getFirst(), scope, sourcesLeft);
+      return new Noun(
+          counted.vague()
+              ? messages.text("value.count")
+              : messages.text("value.count-of", counted.text()),
+          counted.vague());
+    }
+    List<String> path = path(tree);
+    if (path.isEmpty()) {
+      return new Noun(messages.text("value.any"), true);
+    }
+    Noun own = noun(path, scope);
+    if (!own.vague() || sourcesLeft == 0) {
+      return own;
+    }
+    return scope
+        .of(path)
+        .map(source -> noun(source.tree(), source.scope(), sourcesLeft - 1))
+        .filter(found -> !found.vague())
+        .orElse(own);
+  }
+
+  private Noun noun(List<String> path, ValueSources scope) {
+    String last = path.getLast();
+    if (path.equals(List.of("now"))) {
+      return new Noun(messages.text("value.now"), false);
+    }
+    if (path.size() == 2 && path.getFirst().equals("state")) {
+      return new Noun(
+          messages.text("value.state", scope.title(last).orElseGet(() -> terms.of(last))), false);
+    }
+    String owner = path.size() > 1 ? path.get(path.size() - 2) : "";
+    if (!Terms.isVague(last)
+        || UNQUALIFIED.contains(last)
+        || ROOTS.contains(owner)
+        || !Terms.isThing(owner)) {
+      return new Noun(terms.of(last), Terms.isVague(last));
+    }
+    return new Noun(
+        last.equals("name") || last.equals("names")
+            ? terms.of(owner)
+            : messages.text("value.of", terms.of(owner), terms.of(last)),
+        false);
+  }
+
+  /** The names that lead to the value, past functions that only pick from it or convert it. */
+  static List<String> path(ExpressionTree tree) {
+    return switch (tree) {
+      case Name name -> List.of(name.name());
+      case Field field ->
+          FORMS.contains(field.name())
+              ? path(field.of())
+              : Stream.concat(
+                      path(field.of()).stream(),
+                      Stream.of(field.name().replaceFirst("(?<=.)InWords$", "")))
+                  .toList();
+      case Loop loop -> path(loop.over());
+      case Call call when call.function().equals("_?_:_") ->
+          firstPath(call.arguments().subList(1, 3));
+      default -> firstPath(tree.inside());
+    };
+  }
+
+  private static List<String> firstPath(List<ExpressionTree> parts) {
+    return parts.stream()
+        .map(ValueWords::path)
+        .filter(path -> !path.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+}
