@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds conditions that cannot hold together, so that a chart shows their steps side by side. */
+/**
+ * Finds conditions that cannot hold together, so that a chart shows their steps as alternatives.
+ */
 public final class ExclusiveSteps {
   private ExclusiveSteps() {}
 

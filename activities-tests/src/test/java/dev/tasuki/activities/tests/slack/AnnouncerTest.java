@@ -51,11 +51,11 @@ class AnnouncerTest {
     steps.put("enough", StepState.DONE);
     RunMessage message = english();
     assertThat(Json.write(message.details(Views.withSteps(view, steps))))
-        .contains("enough")
-        .doesNotContain("assert-1", "assert-2");
+        .containsOnlyOnce("a check")
+        .doesNotContain("enough", "assert-1", "assert-2");
     steps.put("each.0/assert-2", StepState.HELD);
     assertThat(Json.write(message.details(Views.withSteps(view, steps))))
-        .contains("enough", "‖ ")
+        .contains("● a check", "‖ a check")
         .doesNotContain("assert-");
   }
 

@@ -24,9 +24,6 @@ public record FlowNode(
     String shape, String label, String word, String when, String next, List<FlowNode> inside) {
   private static final int LONGEST = 160;
 
-  /** More branches than these do not fit side by side. */
-  private static final int WIDEST = 3;
-
   static List<FlowNode> of(List<PlannedStep> steps) {
     List<FlowNode> nodes = new ArrayList<>();
     for (List<List<PlannedStep>> group :
@@ -44,27 +41,13 @@ public record FlowNode(
     return !List.of(Kind.SET, Kind.ASSERT).contains(tree.getFirst().kind());
   }
 
+  /** They stand one below the other, since nested ones would not fit side by side. */
   private static List<FlowNode> alternatives(List<List<PlannedStep>> group) {
     List<FlowNode> all = group.stream().flatMap(tree -> gated(tree).stream()).toList();
     List<FlowNode> cases = all.stream().filter(node -> !node.isRead()).toList();
-    if (group.size() < 2 || cases.size() != group.size()) {
-      return all;
-    }
-    if (cases.size() > WIDEST || cases.stream().allMatch(node -> node.shape().equals("end"))) {
-      return List.of(new FlowNode("cases", "", "", "", "", cases));
-    }
-    return List.of(
-        new FlowNode("fork", "", "", "", "", cases.stream().map(FlowNode::asBranch).toList()));
-  }
-
-  private FlowNode asBranch() {
-    return new FlowNode(
-        "branch",
-        when,
-        "case",
-        "",
-        "",
-        shape.equals("group") && label.isEmpty() ? inside : List.of(always()));
+    return group.size() < 2 || cases.size() != group.size()
+        ? all
+        : List.of(new FlowNode("cases", "", "", "", "", cases));
   }
 
   private FlowNode always() {
