@@ -211,6 +211,20 @@ final class MetricRulesTest {
     expect(hog);
   }
 
+  @ParameterizedTest
+  @CsvSource({"5,true", "15,false"})
+  void aNeighbourOnANodeThatIsNotFullIsMentionedIfItCameAtTheSameTime(int ago, boolean mentioned) {
+    Snapshot snapshot =
+        new MeasuredShop(1)
+            .with(BUSY, "Node/n1", step(.1, ago, .55))
+            .with(CPU, "Pod/batch-x2x4z", "n1", step(Double.NaN, ago, 1.5))
+            .slow(.5, "payments", "api", "web")
+            .snapshot();
+    assertThat(Recordings.causes(snapshot)).containsExactly("slow Deployment/payments manual");
+    assertThat(Diagnoser.of(snapshot).finding().en().contains("Pod/batch-x2x4z"))
+        .isEqualTo(mentioned);
+  }
+
   @Test
   void aDatabaseIsBlamedForLocksIfItsCallersSuffer() {
     UnaryOperator<MeasuredShop> locked =

@@ -418,7 +418,7 @@ final class DiagnoseApplicationTest {
             "Leads",
             "is 198m, and its limit is 200m",
             "from metrics API",
-            "have no series: requests, errors, latency");
+            "no series was read: requests, errors, latency");
   }
 
   @Test

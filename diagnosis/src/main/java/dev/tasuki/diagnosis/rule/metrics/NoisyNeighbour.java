@@ -44,17 +44,8 @@ final class NoisyNeighbour {
     if (busy.isEmpty()) {
       return Optional.empty();
     }
-    Optional<Series> hog =
-        measured.situation().cluster().snapshot().series().stream()
-            .filter(
-                one ->
-                    one.signal() == Signal.CPU
-                        && one.object().startsWith("Pod/")
-                        && one.part().equals(node))
-            .max(Comparator.comparingDouble(one -> growth(one, busy.get())));
-    if (hog.isEmpty()
-        || growth(hog.get(), busy.get()) < CORES
-        || isOnItsWay(measured, victim, hog.get())) {
+    Optional<Series> hog = hog(measured, victim, node, busy.get());
+    if (hog.isEmpty()) {
       return Optional.empty();
     }
     Series cpu = hog.get();
@@ -75,6 +66,42 @@ final class NoisyNeighbour {
             .because(latency)
             .advise(Text.of("diagnosis.neighbour-advice", node));
     return Optional.of(MetricRules.fixIfItGoesOn(suspect, latency));
+  }
+
+  /**
+   * Names a neighbour that came with the slowness, on a node that is not full; empty if there is
+   * none.
+   */
+  static Text unproved(SnapshotMetrics measured, Workload victim, Rise latency) {
+    for (String node : Placement.slowNodes(measured, victim, latency)) {
+      Optional<Rise> busy =
+          measured
+              .ofNode(node, Signal.BUSY)
+              .flatMap(measured::rise)
+              .filter(rise -> rise.beganWith(latency));
+      Optional<Series> hog = busy.flatMap(rise -> hog(measured, victim, node, rise));
+      if (hog.isPresent()) {
+        return Text.of(
+            "diagnosis.neighbour-unproved",
+            hog.get().object(),
+            hog.get().namespace(),
+            node,
+            busy.get().series().shown(busy.get().level()));
+      }
+    }
+    return Text.EMPTY;
+  }
+
+  private static Optional<Series> hog(
+      SnapshotMetrics measured, Workload victim, String node, Rise busy) {
+    return measured.situation().cluster().snapshot().series().stream()
+        .filter(
+            one ->
+                one.signal() == Signal.CPU
+                    && one.object().startsWith("Pod/")
+                    && one.part().equals(node))
+        .max(Comparator.comparingDouble(one -> growth(one, busy)))
+        .filter(one -> growth(one, busy) >= CORES && !isOnItsWay(measured, victim, one));
   }
 
   /** A pod without values before was not among the busiest then. */

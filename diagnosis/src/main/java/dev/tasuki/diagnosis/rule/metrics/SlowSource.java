@@ -202,6 +202,7 @@ record SlowSource(SnapshotMetrics measured, List<Workload> slower) {
             .in(workload)
             .reason("own")
             .because(latency)
+            .because(NoisyNeighbour.unproved(measured, workload, latency))
             .advise(Text.of("diagnosis.slow-advice", workload));
     measured
         .rise(workload, Signal.DROPS)
