@@ -199,7 +199,7 @@ final class DrillIT {
               responder,
               incident,
               "incident-initial-response",
-              "summary=the Lambda function fails");
+              "summary=the Lambda function is throttled");
       long wanted = triages;
       var _ =
           awaitIncident(

@@ -151,6 +151,8 @@ class MatchRunbooksHandlerTest {
             "db-failover",
             "FATAL: too many connections",
             "db-pressure-relieve",
+            "the Lambda function is throttled",
+            "lambda-failure-recover",
             "Our Savings Plan expired",
             "cost-commitment-review",
             "Pod 内で名前解決できない",
