@@ -62,6 +62,7 @@ decide:
   - id: finding
     when: run.mode == "diagnose"
     finish:
+      fix: 'Replace the node ${params.node}'
       outcome: done
       message: >-
         ${params.node} (${steps.survey.kindInWords.en}) has not been Ready since ${steps.recovers.readySince}:

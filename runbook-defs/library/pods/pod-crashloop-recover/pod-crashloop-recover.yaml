@@ -75,7 +75,8 @@ decide:
     on-failure: continue
   - id: inGit
     when: steps.trace.way.orValue("") == "git"
-    finish: { outcome: handed-over, message: "${steps.why.finding.en}", next: gitops-fix, with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
+    finish: { fix: 'Fix ${vars.name} in Git',
+              outcome: handed-over, message: "${steps.why.finding.en}", next: gitops-fix, with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
   - id: memory
     when: params.setting == "" && (vars.fix == "raise-memory" || vars.cause.kind == "evicted")
     finish:
@@ -108,6 +109,7 @@ decide:
   - id: finding
     when: run.mode == "diagnose" && params.setting == ""
     finish:
+      fix: '${vars.cause.fix.title.en}'
       outcome: done
       message: >-
         ${steps.why.finding.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.

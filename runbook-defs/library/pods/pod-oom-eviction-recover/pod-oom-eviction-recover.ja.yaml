@@ -41,8 +41,10 @@ byHand.message: >-
   ${steps.why.finding.ja}リソースは管理元で変更してください。単独の Pod、init コンテナ、ロールアウト途中では Tasuki は変更しません。
 parameters.urgent: Argo CD 管理下で、Git を待たずに自動同期を止めて上限を引き上げる
 trace.title: 新しい上限を元に戻すコントローラーを確認
+inGit.fix: '${vars.app.workload} を Git で修正'
 inGit.message: '${steps.why.finding.ja}${params.urgent ? "一時停止は維持されないため、Git で修正する必要があります。" : ""}'
 elsewhere.message: ${vars.cause.summary.ja}${vars.cause.fix.text.ja}${vars.note.ja}
+finding.fix: '${vars.app.workload} のメモリ上限を ${vars.newMi}Mi に引き上げ'
 finding.message: >-
   ${steps.why.finding.ja}この Pod の使用量の p99 は ${listed(steps.usual.mi.orValue(""), "未計測")} です。${vars.cause.fix.after == string(vars.newMi) + "Mi"
   ? "" : "実行すると上限を " + string(vars.newMi) + "Mi に上げます。"}

@@ -100,7 +100,8 @@ decide:
       note: translated(steps.trace.note.optMap(n, n.en).orValue(""))
   - id: inGit
     when: vars.way == "git" && !(params.urgent && vars.pauses)
-    finish: { outcome: handed-over, next: gitops-fix,
+    finish: { fix: 'Fix ${vars.app.workload} in Git',
+              outcome: handed-over, next: gitops-fix,
               message: '${steps.why.finding.en}${params.urgent ? " A pause would not hold, so the fix has to go through Git." : ""}',
               with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", argoNamespace: "${vars.argoIn}" } }
   - id: elsewhere
@@ -128,7 +129,8 @@ act:
     timeout: 30s
   - id: finding
     when: run.mode == "diagnose"
-    finish: { outcome: done, message: '${steps.why.finding.en} This pod: p99 use ${listed(steps.usual.mi.orValue(""), "not measured")}.${vars.cause.fix.after == string(vars.newMi) + "Mi"
+    finish: { fix: 'Raise the memory limit of ${vars.app.workload} to ${vars.newMi}Mi',
+              outcome: done, message: '${steps.why.finding.en} This pod: p99 use ${listed(steps.usual.mi.orValue(""), "not measured")}.${vars.cause.fix.after == string(vars.newMi) + "Mi"
               ? "" : " This run would raise the limit to " + string(vars.newMi) + "Mi."}' }
   - lock: workload/${vars.app.namespace}/${vars.app.workload}
     steps:

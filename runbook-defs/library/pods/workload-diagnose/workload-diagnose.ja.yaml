@@ -22,6 +22,7 @@ why.title: 原因を診断
 nothing.message: '${vars.found.ja}${params.only == "" ? "" : "次のオブジェクトに原因はありません: " + params.only + "。"}'
 guarded.message: >-
   ${vars.found.ja}${vars.own[0].fix.object} は保護されています。手動で変更するか、may-change と RBAC で許可したうえで protected=true を指定して再実行してください。
+finding.fix: '${vars.fixes[0].fix.title.ja}'
 finding.message: >-
   ${vars.found.ja}発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
 before.evidence: 変更前の診断結果
@@ -37,6 +38,7 @@ elsewhere.title: 最初の原因を、適したランブックとともに引き
 release.message: ${vars.said.ja}
 memory.message: ${vars.said.ja}
 trace.title: 原因のコミットと、修正が維持される方法を確認
+inGit.fix: '${vars.object} を Git で修正'
 inGit.message: ${vars.found.ja}
 sync.message: ${vars.said.ja}
 unsynced.message: ${vars.said.ja}

@@ -1,4 +1,4 @@
-@import dev.tasuki.runs.finding.FixOffer
+@import dev.tasuki.runs.view.FixOffer
 @import dev.tasuki.runs.view.RunView
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit

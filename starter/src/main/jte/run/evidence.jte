@@ -1,4 +1,4 @@
-@import dev.tasuki.runs.finding.FindingCard
+@import dev.tasuki.runs.view.FindingCard
 @import dev.tasuki.starter.console.PageWords
 @import dev.tasuki.starter.console.run.RunScreen
 @import java.util.List

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.protocol.api.login.LoginIssuer;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import java.io.IOException;

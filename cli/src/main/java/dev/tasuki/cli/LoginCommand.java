@@ -2,7 +2,7 @@ package dev.tasuki.cli;
 
 import dev.tasuki.protocol.api.login.LoginIssuer;
 import dev.tasuki.protocol.api.login.SessionAnswer;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URI;

@@ -3,7 +3,7 @@ package dev.tasuki.cli;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.incidents.model.IncidentIds;
 import dev.tasuki.protocol.api.login.SignInLink;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
 import java.util.Map;
 import java.util.Optional;

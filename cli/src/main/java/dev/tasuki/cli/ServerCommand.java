@@ -2,7 +2,7 @@ package dev.tasuki.cli;
 
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.runs.signed.Answer;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Sentences;
 import java.io.IOException;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.runs.view.TerminalText;
-import dev.tasuki.runs.view.WrappedText;
+import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.terminal.WrappedText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

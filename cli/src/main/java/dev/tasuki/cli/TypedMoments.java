@@ -1,6 +1,6 @@
 package dev.tasuki.cli;
 
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.type.MomentText;
 import java.time.DateTimeException;
 import java.time.Instant;

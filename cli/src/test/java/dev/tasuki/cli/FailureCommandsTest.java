@@ -8,7 +8,7 @@ import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.api.failure.FailureList;
 import dev.tasuki.protocol.api.failure.FixAnswer;
-import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunState;
 import java.util.List;
 import java.util.Map;

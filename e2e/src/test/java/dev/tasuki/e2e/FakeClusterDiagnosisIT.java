@@ -47,8 +47,6 @@ final class FakeClusterDiagnosisIT {
       assertThat(healthy.path("causes")).as(healthy.toString()).isEmpty();
       assertThat(healthy.path("unread")).isEmpty();
       assertThat(healthy.at("/finding/en").asText()).doesNotContainIgnoringCase("could not");
-
-      
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.tasuki.activities.dispatch;
 
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.function.Consumer;

@@ -10,7 +10,7 @@ import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.protocol.api.ReadinessReport;
 import dev.tasuki.protocol.api.ScheduleRequest;
 import dev.tasuki.protocol.api.ScheduleSummary;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Sentences;
 import java.util.List;
 import java.util.Locale;

@@ -11,7 +11,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.protocol.api.AlertEntry;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Sentences;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -17,7 +17,7 @@ import dev.tasuki.runbook.library.BundledFiles;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Signed;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;

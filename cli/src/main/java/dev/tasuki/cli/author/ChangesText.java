@@ -1,6 +1,6 @@
 package dev.tasuki.cli.author;
 
-import static dev.tasuki.runs.view.TerminalText.line;
+import static dev.tasuki.runs.terminal.TerminalText.line;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.cli.IndentedText;

@@ -11,7 +11,7 @@ import dev.tasuki.cli.importer.draft.NotUnderstoodException;
 import dev.tasuki.cli.importer.draft.WrittenDraft;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.runbook.library.ShippedFiles;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.problem.ProblemRenderer;
 import dev.tasuki.values.yaml.SourceText;
 import dev.tasuki.values.yaml.SourceTexts;

@@ -8,7 +8,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.protocol.doctor.RunbooksCheckup;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.library.Library;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.problem.NearestName;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.tasuki.cli.author;
 
 import dev.tasuki.cli.IndentedText;
 import dev.tasuki.runbook.plan.PlannedStep;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Messages;
 import java.util.List;
 

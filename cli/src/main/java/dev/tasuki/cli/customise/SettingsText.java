@@ -5,7 +5,7 @@ import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.customise.SettingLines;
 import dev.tasuki.runbook.parse.Limit;
 import dev.tasuki.runbook.pinned.AppliedSetting;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Messages;
 import java.util.List;
 import java.util.Locale;

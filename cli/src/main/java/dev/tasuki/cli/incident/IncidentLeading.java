@@ -3,7 +3,7 @@ package dev.tasuki.cli.incident;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentPhase;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import dev.tasuki.incidents.model.IncidentOpening;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.protocol.api.OpenIncidentRequest;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.text.IncidentText;
 import dev.tasuki.incidents.text.Wording;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,7 @@ import dev.tasuki.protocol.api.FreezeView;
 import dev.tasuki.protocol.api.SwitchesAnswer;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.SwitchScope;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import picocli.CommandLine.Command;
 
 @Command(

@@ -6,7 +6,7 @@ import dev.tasuki.cli.Output;
 import dev.tasuki.cli.OutputCommand;
 import dev.tasuki.configuration.installation.DiagnoseRequest;
 import dev.tasuki.configuration.installation.Program;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.tasuki.cli.author.StepText;
 import dev.tasuki.cli.customise.SettingsText;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.record.Target;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.type.DurationText;
 import java.util.LinkedHashMap;

@@ -8,7 +8,7 @@ import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.record.Target;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Messages;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.cli.TextTable;
 import dev.tasuki.protocol.api.TemporaryMeasure;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

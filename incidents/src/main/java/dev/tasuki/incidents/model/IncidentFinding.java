@@ -1,9 +1,9 @@
 package dev.tasuki.incidents.model;
 
-import dev.tasuki.runs.finding.FindingCard;
 import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.FixOrigin;
+import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.message.ShortText;
 import java.util.Optional;

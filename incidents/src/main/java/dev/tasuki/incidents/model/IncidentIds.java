@@ -2,7 +2,7 @@ package dev.tasuki.incidents.model;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.ShortText;
 import java.util.Locale;
 import java.util.Optional;

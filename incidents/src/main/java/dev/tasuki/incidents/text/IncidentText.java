@@ -2,7 +2,7 @@ package dev.tasuki.incidents.text;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.tasuki.incidents.model.IncidentView;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.tasuki.protocol.api;
 
-import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.view.FixOffer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param run the latest run that has looked at it
  * @param title of that run's runbook
  * @param since when its first alert began
- * @param object at fault, with its namespace
+ * @param object at fault, with its namespace; without a named cause, what the run is about
  * @param cause in one line; empty while the run is still looking
  * @param fixes what can be started next, each with its title; empty while a fix is under way
  * @param fixRun the latest run that was started to fix it

@@ -1,6 +1,5 @@
 package dev.tasuki.runs.finding;
 
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.metrics.Unit;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,12 +58,6 @@ public record SeriesChart(
     return Stream.concat(later.stream(), others)
         .flatMap(series -> of(series, changes, language).stream())
         .toList();
-  }
-
-  public static List<SeriesChart> of(RunView run, Locale language) {
-    return run.finding()
-        .map(it -> of(it, run.changes().stream().map(RunView.Change::at).toList(), language))
-        .orElse(List.of());
   }
 
   /** Absent for a series of fewer than two values. */

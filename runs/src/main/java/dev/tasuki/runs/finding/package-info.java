@@ -1,4 +1,4 @@
-/** What a diagnosis has found, as a run keeps it, and what every front end shows of it. */
+/** What a diagnosis has found, as a run keeps it. */
 @NullMarked
 package dev.tasuki.runs.finding;
 

@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.RunView.PlannedStep;
 import dev.tasuki.runs.view.RunView.Question;
 import dev.tasuki.runs.view.TextColumns.Cell;

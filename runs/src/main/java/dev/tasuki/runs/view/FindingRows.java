@@ -1,6 +1,5 @@
 package dev.tasuki.runs.view;
 
-import dev.tasuki.runs.finding.FindingCard;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.RunView.Field;
 import dev.tasuki.runs.view.RunView.Form;
 import dev.tasuki.runs.view.TextColumns.Cell;

@@ -1,7 +1,7 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
-import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.RunView.Form;
 import dev.tasuki.runs.view.RunView.Held;
 import dev.tasuki.runs.view.RunView.Question;

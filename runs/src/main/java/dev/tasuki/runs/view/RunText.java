@@ -1,8 +1,9 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
-import dev.tasuki.runs.finding.FindingCard;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.terminal.WrappedText;
 import dev.tasuki.runs.view.RunView.Change;
 import dev.tasuki.runs.view.RunView.Held;
 import dev.tasuki.runs.view.RunView.Question;

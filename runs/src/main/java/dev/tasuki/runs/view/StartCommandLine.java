@@ -2,7 +2,7 @@ package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
-import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;

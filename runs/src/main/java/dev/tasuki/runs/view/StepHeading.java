@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.TextColumns.Cell;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;

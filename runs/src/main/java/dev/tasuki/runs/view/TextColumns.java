@@ -1,5 +1,6 @@
 package dev.tasuki.runs.view;
 
+import dev.tasuki.runs.terminal.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.tasuki.record.Mode;
-import dev.tasuki.runs.finding.FindingCard;
 import dev.tasuki.runs.finding.FindingText;
-import dev.tasuki.runs.finding.FixOffer;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.finding.SeriesChart;
 import dev.tasuki.runs.signed.FixOrigin;

@@ -8,6 +8,7 @@ import static dev.tasuki.runs.view.SampleRuns.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.terminal.WrappedText;
 import dev.tasuki.runs.view.RunView.Held;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ResourceText;

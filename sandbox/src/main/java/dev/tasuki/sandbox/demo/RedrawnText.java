@@ -1,7 +1,7 @@
 package dev.tasuki.sandbox.demo;
 
 import dev.tasuki.configuration.installation.TerminalSize;
-import dev.tasuki.runs.view.WrappedText;
+import dev.tasuki.runs.terminal.WrappedText;
 import java.io.PrintStream;
 import java.util.function.Supplier;
 

@@ -2,9 +2,9 @@ package dev.tasuki.sandbox.demo;
 
 import dev.tasuki.configuration.installation.CommandName;
 import dev.tasuki.configuration.installation.TerminalSize;
+import dev.tasuki.runs.terminal.WrappedText;
 import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.StepTreeText;
-import dev.tasuki.runs.view.WrappedText;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.TerminalLanguage;
 import java.io.Console;

@@ -1,8 +1,8 @@
 package dev.tasuki.slack.run;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.runs.finding.FixOffer;
 import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.Lines;

@@ -1,6 +1,6 @@
 package dev.tasuki.slack.run;
 
-import dev.tasuki.runs.finding.FindingCard;
+import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;

@@ -2,10 +2,10 @@ package dev.tasuki.slack.run;
 
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
-import dev.tasuki.runs.finding.FindingCard;
-import dev.tasuki.runs.finding.FixOffer;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.view.ChatNotes;
+import dev.tasuki.runs.view.FindingCard;
+import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;

@@ -6,7 +6,7 @@ import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.record.Mode;
-import dev.tasuki.runs.finding.FixOffer;
+import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortList;

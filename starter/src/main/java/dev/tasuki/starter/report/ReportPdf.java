@@ -2,7 +2,7 @@ package dev.tasuki.starter.report;
 
 import dev.tasuki.incidents.report.ReportChart;
 import dev.tasuki.incidents.text.IncidentText;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -8,7 +8,7 @@ import dev.tasuki.incidents.text.IncidentText;
 import dev.tasuki.incidents.text.IncidentText.Section;
 import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.CauseText;
 import java.net.URI;

@@ -6,7 +6,7 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.trigger.ScheduleTimes;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.starter.library.LibraryRunbooks;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.values.message.Messages;

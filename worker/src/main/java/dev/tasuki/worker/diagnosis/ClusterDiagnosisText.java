@@ -6,7 +6,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
 import dev.tasuki.diagnosis.metrics.Signal;
 import dev.tasuki.diagnosis.snapshot.Read;
-import dev.tasuki.runs.view.TerminalText;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Messages;
 import java.util.List;
 import java.util.Locale;

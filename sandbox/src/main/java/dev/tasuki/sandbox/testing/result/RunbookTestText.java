@@ -1,9 +1,9 @@
 package dev.tasuki.sandbox.testing.result;
 
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.TerminalText;
 import dev.tasuki.sandbox.testing.RunbookTestFile;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Sentences;

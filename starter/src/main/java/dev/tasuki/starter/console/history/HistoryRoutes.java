@@ -7,7 +7,7 @@ import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
-import dev.tasuki.runs.finding.FindingCard;
+import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.console.ConsoleOn;

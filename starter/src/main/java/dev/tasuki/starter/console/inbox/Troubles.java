@@ -2,8 +2,8 @@ package dev.tasuki.starter.console.inbox;
 
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.api.TemporaryMeasure;
-import dev.tasuki.runs.finding.FixOffer;
 import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.failure.OpenFailures;

@@ -4,12 +4,12 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.policy.Allowances;
-import dev.tasuki.runs.finding.FindingCard;
-import dev.tasuki.runs.finding.FixOffer;
 import dev.tasuki.runs.finding.SeriesChart;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.runs.view.FindingCard;
+import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.console.ConsoleOn;
@@ -37,7 +37,9 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The page of a run. */
@@ -128,8 +130,13 @@ final class RunPageRoutes {
             StepRow.of(run, visit.words().now(), visit.words().language()),
             configuration.journal().isPresent(),
             FindingCard.of(run, visit.words().language()),
-            SeriesChart.of(run, visit.words().language()),
+            charts(run, visit.words().language()),
             pauses(visit, run)));
+  }
+
+  private static List<SeriesChart> charts(RunView run, Locale language) {
+    List<Instant> changes = run.changes().stream().map(RunView.Change::at).toList();
+    return run.finding().map(it -> SeriesChart.of(it, changes, language)).orElse(List.of());
   }
 
   /** The worker enforces a pause in any case, so the page does without one that cannot be read. */

@@ -1,9 +1,9 @@
 package dev.tasuki.starter.console.run;
 
 import dev.tasuki.journal.chain.SignedHead;
-import dev.tasuki.runs.finding.FindingCard;
 import dev.tasuki.runs.finding.SeriesChart;
 import dev.tasuki.runs.pause.Pause;
+import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.console.Reading;

@@ -7,7 +7,7 @@ import static dev.tasuki.workflows.interpreter.views.MarkdownLine.item;
 import static dev.tasuki.workflows.interpreter.views.MarkdownLine.mark;
 import static dev.tasuki.workflows.interpreter.views.MarkdownLine.moment;
 
-import dev.tasuki.runs.finding.FindingCard;
+import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FindingRows;
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.NowText;

@@ -1,4 +1,4 @@
-package dev.tasuki.runs.view;
+package dev.tasuki.runs.terminal;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,9 @@
-package dev.tasuki.runs.view;
+package dev.tasuki.runs.terminal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.runs.view.StartCommandLine;
 import java.io.IOException;
 import java.io.Writer;
 import org.junit.jupiter.api.Test;

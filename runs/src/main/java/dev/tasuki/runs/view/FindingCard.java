@@ -1,10 +1,10 @@
-package dev.tasuki.runs.finding;
+package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
+import dev.tasuki.runs.finding.FindingText;
+import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.FixOrigin;
-import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.message.ShortText;
 import java.util.ArrayList;
 import java.util.List;

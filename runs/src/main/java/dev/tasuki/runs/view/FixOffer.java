@@ -1,8 +1,6 @@
-package dev.tasuki.runs.finding;
+package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
-import dev.tasuki.runs.view.RunState;
-import dev.tasuki.runs.view.RunView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

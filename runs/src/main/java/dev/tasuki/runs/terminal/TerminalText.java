@@ -1,4 +1,4 @@
-package dev.tasuki.runs.view;
+package dev.tasuki.runs.terminal;
 
 /** Outside text made fit for a terminal: one line, no control sequences, bounded. */
 public final class TerminalText {
@@ -27,7 +27,7 @@ public final class TerminalText {
   }
 
   /** Whether {@link #line} leaves a character as it is. */
-  static boolean isShownAsItIs(int point) {
+  public static boolean isShownAsItIs(int point) {
     return point == ' ' || (!isBlank(point) && shown(point) == point);
   }
 
