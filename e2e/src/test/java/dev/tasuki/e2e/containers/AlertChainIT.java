@@ -5,27 +5,20 @@ import static dev.tasuki.e2e.documents.ShownConfiguration.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.OnlyInKillMatrix;
-import dev.tasuki.e2e.documents.ShownConfiguration;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.containers.ContainerCluster;
-import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.MonitoringServers;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
-import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,27 +47,19 @@ final class AlertChainIT {
 
   @TempDir Path folder;
 
-  private final Set<String> toPeople = ConcurrentHashMap.newKeySet();
-
   @Test
   void aCrashingPodStartsItsRunbookAndTheTeamIsStillNotified() throws IOException {
     int exporter = Ports.free();
-    int alertmanager = Ports.free();
+
     try (var tasuki = new ScenarioSandbox(NeedsContainers.sandboxOptions(folder), false);
-        var people = LoopbackHttp.start(0, this::receive);
         var _ = kubeStateMetrics(tasuki.sandbox(), exporter);
-        var _ =
-            MonitoringServers.alertmanager(
-                TOOLS.fetchAlertmanager(),
-                folder.resolve("alertmanager"),
-                alertmanager,
-                routes(tasuki.sandbox(), people.url()));
+        var delivery = new AlertDelivery(tasuki.sandbox(), folder);
         var _ =
             MonitoringServers.prometheus(
                 TOOLS.fetchPrometheus().prometheus(),
                 folder.resolve("prometheus"),
                 Ports.free(),
-                scraping(exporter, alertmanager));
+                scraping(exporter, delivery.port()));
         var namespace = new SituationNamespace(tasuki.sandbox(), "chain")) {
       Sandbox sandbox = tasuki.sandbox();
       sandbox.aws().play(Situation.defaults("/aws").toPrettyString());
@@ -85,18 +70,15 @@ final class AlertChainIT {
                   .formatted(LAST_WORDS))
               .path("steps"));
 
-      var _ = Await.until(PATIENCE, () -> crashRun(sandbox).contains(LAST_WORDS));
-      System.out.println("Runs: " + runs(sandbox) + "\nNotified: " + toPeople);
-      assertThat(crashRun(sandbox)).contains(LAST_WORDS, "chain", "roll back to revision 1");
-      assertThat(runs(sandbox))
+      var _ = Await.until(PATIENCE, () -> crashRun(sandbox, delivery).contains(LAST_WORDS));
+      System.out.println("Runs: " + delivery.runs() + "\nNotified: " + delivery.toPeople());
+      assertThat(crashRun(sandbox, delivery))
+          .contains(LAST_WORDS, "chain", "roll back to revision 1");
+      assertThat(delivery.runs())
           .allSatisfy(id -> assertThat(shown(sandbox, id)).doesNotContain("namespace monitoring"));
-      assertThat(Await.until(PATIENCE, () -> toPeople.contains("KubePodCrashLooping"))).isTrue();
+      assertThat(Await.until(PATIENCE, () -> delivery.toPeople().contains("KubePodCrashLooping")))
+          .isTrue();
     }
-  }
-
-  private static List<String> runs(Sandbox sandbox) {
-    String body = sandbox.api().get("/api/v1/runs", sandbox.person("hanako")).body();
-    return Json.read(body, JsonNode.class).findValuesAsText("id");
   }
 
   private static String shown(Sandbox sandbox, String id) {
@@ -104,17 +86,12 @@ final class AlertChainIT {
   }
 
   /** Empty while there is none. */
-  private static String crashRun(Sandbox sandbox) {
-    return runs(sandbox).stream()
+  private static String crashRun(Sandbox sandbox, AlertDelivery delivery) {
+    return delivery.runs().stream()
         .filter(id -> id.startsWith("pod-crashloop-recover:" + sandbox.clusterName()))
         .findFirst()
         .map(id -> shown(sandbox, id))
         .orElse("");
-  }
-
-  private Optional<LoopbackHttp.Response> receive(LoopbackHttp.Request post) {
-    toPeople.addAll(Json.read(post.body().text(), JsonNode.class).findValuesAsText("alertname"));
-    return Optional.of(LoopbackHttp.Response.text(200, ""));
   }
 
   private ChildProcess kubeStateMetrics(Sandbox sandbox, int port) throws IOException {
@@ -130,19 +107,6 @@ final class AlertChainIT {
     return ChildProcess.start(
         new ChildProcess.Launch(
             "kube-state-metrics", command, new TreeMap<>(), folder.resolve("exporter.log")));
-  }
-
-  private String routes(Sandbox sandbox, String people) throws IOException {
-    Files.writeString(folder.resolve("tasuki-token"), sandbox.alertToken());
-    ObjectNode file =
-        yaml(
-            ShownConfiguration.ALERTMANAGER
-                .text()
-                .replace("https://tasuki.example.com", sandbox.starterUrl())
-                .replace("/etc/alertmanager", folder.toString()));
-    file.withObject("/route").put("group_wait", "1s").put("group_interval", "5s");
-    file.withObject("/receivers/0").setAll(yaml("webhook_configs: [url: '%s']".formatted(people)));
-    return file.toString();
   }
 
   /** The labels of the target are those that Prometheus Operator gives it. */

@@ -9,9 +9,6 @@ import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.OnlyInKillMatrix;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.record.Mode;
-import dev.tasuki.runbook.testing.RunbookTestAlert;
-import dev.tasuki.runbook.trigger.AlertPlace;
-import dev.tasuki.runbook.trigger.AlertSeverity;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.containers.ContainerCluster;
@@ -19,6 +16,7 @@ import dev.tasuki.sandbox.containers.Kubectl;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
+import dev.tasuki.sandbox.process.MonitoringServers;
 import dev.tasuki.sandbox.scenario.OnCallResponders;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
 import dev.tasuki.values.json.Json;
@@ -31,10 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -92,6 +90,7 @@ final class RealMetricsIT {
   @AutoClose private static ChildProcess proxy;
   private static MeteredShops shops;
   private static Kubectl kubectl;
+  private static int proxyPort;
 
   /** A namespace, the CPU limit of its api, and what its visitors send at first and later. */
   private record Shop(String name, String cpu, String usual, String later) {
@@ -127,13 +126,13 @@ final class RealMetricsIT {
     CompletableFuture<?> usualTime =
         CompletableFuture.runAsync(
             () -> shops.awaitScrapes(2 * SCRAPES_IN_A_MINUTE), Thread::startVirtualThread);
-    int port = Ports.free();
-    String prometheus = "http://127.0.0.1:" + port + MeteredShops.PROMETHEUS;
+    proxyPort = Ports.free();
+    String prometheus = "http://127.0.0.1:" + proxyPort + MeteredShops.PROMETHEUS;
     proxy =
         ChildProcess.start(
             new ChildProcess.Launch(
                 "kubectl proxy",
-                kubectl.command("proxy", "--port=" + port),
+                kubectl.command("proxy", "--port=" + proxyPort),
                 new TreeMap<>(),
                 folder.resolve("proxy.log")));
     proxy.awaitReady(PATIENCE, () -> Http.ok(prometheus + "/-/ready"));
@@ -199,12 +198,18 @@ final class RealMetricsIT {
 
   @Test
   @Order(3)
-  void theRunOfAnAlertIsDoneOnlyIfItsExpressionBecomesFalse() {
+  void theRunOfAnAlertIsDoneOnlyIfItsExpressionBecomesFalse() throws IOException {
     remove(SLOW, SURGE, LEAK, FILLING);
     begin(THROTTLED, ALWAYS_SLOW);
-    CompletableFuture<RunView> other = Await.beside(() -> runOfItsAlert(ALWAYS_SLOW));
-    RunView helped = runOfItsAlert(THROTTLED);
-    RunView inVain = Await.result(other);
+    RunView helped;
+    RunView inVain;
+    try (var delivery = new AlertDelivery(tasuki.sandbox(), folder);
+        var _ = alerting(delivery, THROTTLED, ALWAYS_SLOW)) {
+      CompletableFuture<RunView> other = Await.beside(() -> runOfItsAlert(delivery, ALWAYS_SLOW));
+      helped = runOfItsAlert(delivery, THROTTLED);
+      inVain = Await.result(other);
+      assertThat(delivery.toPeople()).containsExactly("HighRequestLatency");
+    }
 
     assertThat(helped.state()).as(helped.now()).isEqualTo(RunState.DONE);
     assertThat(helped.verified()).as(helped.now()).contains(true);
@@ -243,28 +248,61 @@ final class RealMetricsIT {
         .containsExactly("noisy-neighbour Pod/yearly manual");
   }
 
-  /** Passes the alert on as Alertmanager does, and approves until the run ends or is held. */
-  private static RunView runOfItsAlert(Shop shop) {
-    assertThat(Await.until(PATIENCE, () -> shops.alert(shop.name()).isPresent()))
-        .as("an alert of %s", shop.name())
-        .isTrue();
-    SortedMap<String, String> labels = new TreeMap<>();
-    shops
-        .alert(shop.name())
-        .orElseThrow()
-        .forEachEntry((name, value) -> labels.put(name, value.asText()));
-    List<String> runs =
-        tasuki
-            .sandbox()
-            .send(
-                new RunbookTestAlert(
-                    "alertmanager",
-                    labels,
-                    new TreeMap<>(),
-                    AlertSeverity.ofLabels(labels),
-                    new AlertPlace("", "", "", List.of()),
-                    new TreeMap<>()));
-    assertThat(runs).singleElement().asString().startsWith("workload-diagnose:");
+  /**
+   * Pods cannot reach the host, so a Prometheus on the host federates the series of these shops,
+   * and has the same rule.
+   */
+  private static ChildProcess alerting(AlertDelivery delivery, Shop... these) throws IOException {
+    Path rules =
+        Files.writeString(
+            folder.resolve("rules.yml"),
+            kubectl.get("monitoring", "configmap/prometheus").at("/data/rules.yml").asText());
+    List<String> series =
+        Stream.of(these)
+            .map(shop -> "{namespace='%s',deployment='api'}".formatted(shop.name()))
+            .toList();
+    String settings =
+        """
+        global: { scrape_interval: 3s, evaluation_interval: 5s }
+        rule_files: ["%s"]
+        alerting: { alertmanagers: [static_configs: [targets: ["127.0.0.1:%d"]]] }
+        scrape_configs:
+          - job_name: federate
+            honor_labels: true
+            metrics_path: "%s/federate"
+            params: { "match[]": %s }
+            static_configs: [targets: ["127.0.0.1:%d"]]
+        """
+            .formatted(
+                rules, delivery.port(), MeteredShops.PROMETHEUS, Json.write(series), proxyPort);
+    return MonitoringServers.prometheus(
+        NeedsContainers.TOOLS.fetchPrometheus().prometheus(),
+        folder.resolve("prometheus"),
+        Ports.free(),
+        settings);
+  }
+
+  /** Waits for the run that its alert starts, and approves until that ends or is held. */
+  private static RunView runOfItsAlert(AlertDelivery delivery, Shop shop) {
+    Supplier<List<String>> started =
+        () ->
+            delivery.runs().stream()
+                .filter(
+                    id ->
+                        tasuki
+                            .sandbox()
+                            .api()
+                            .get("/api/v1/runs/" + id, tasuki.sandbox().person("hanako"))
+                            .body()
+                            .contains("namespace " + shop.name()))
+                .toList();
+    var _ = Await.until(PATIENCE, () -> !started.get().isEmpty());
+    List<String> runs = started.get();
+    assertThat(runs)
+        .as("among %s", delivery.runs())
+        .singleElement()
+        .asString()
+        .startsWith("workload-diagnose:");
 
     OnCallResponders responders = new OnCallResponders(tasuki.sandbox());
     AtomicReference<RunView> last = new AtomicReference<>();
