@@ -53,7 +53,7 @@ final class AlertChainIT {
 
     try (var tasuki = new ScenarioSandbox(NeedsContainers.sandboxOptions(folder), false);
         var _ = kubeStateMetrics(tasuki.sandbox(), exporter);
-        var delivery = new AlertDelivery(tasuki.sandbox(), folder);
+        var delivery = new AlertmanagerRoute(tasuki.sandbox(), folder);
         var _ =
             MonitoringServers.prometheus(
                 TOOLS.fetchPrometheus().prometheus(),
@@ -86,7 +86,7 @@ final class AlertChainIT {
   }
 
   /** Empty while there is none. */
-  private static String crashRun(Sandbox sandbox, AlertDelivery delivery) {
+  private static String crashRun(Sandbox sandbox, AlertmanagerRoute delivery) {
     return delivery.runs().stream()
         .filter(id -> id.startsWith("pod-crashloop-recover:" + sandbox.clusterName()))
         .findFirst()

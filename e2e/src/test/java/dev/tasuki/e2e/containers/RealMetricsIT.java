@@ -203,7 +203,7 @@ final class RealMetricsIT {
     begin(THROTTLED, ALWAYS_SLOW);
     RunView helped;
     RunView inVain;
-    try (var delivery = new AlertDelivery(tasuki.sandbox(), folder);
+    try (var delivery = new AlertmanagerRoute(tasuki.sandbox(), folder);
         var _ = alerting(delivery, THROTTLED, ALWAYS_SLOW)) {
       CompletableFuture<RunView> other = Await.beside(() -> runOfItsAlert(delivery, ALWAYS_SLOW));
       helped = runOfItsAlert(delivery, THROTTLED);
@@ -252,7 +252,7 @@ final class RealMetricsIT {
    * Pods cannot reach the host, so a Prometheus on the host federates the series of these shops,
    * and has the same rule.
    */
-  private static ChildProcess alerting(AlertDelivery delivery, Shop... these) throws IOException {
+  private static ChildProcess alerting(AlertmanagerRoute delivery, Shop... these) throws IOException {
     Path rules =
         Files.writeString(
             folder.resolve("rules.yml"),
@@ -283,7 +283,7 @@ final class RealMetricsIT {
   }
 
   /** Waits for the run that its alert starts, and approves until that ends or is held. */
-  private static RunView runOfItsAlert(AlertDelivery delivery, Shop shop) {
+  private static RunView runOfItsAlert(AlertmanagerRoute delivery, Shop shop) {
     Supplier<List<String>> started =
         () ->
             delivery.runs().stream()

@@ -21,14 +21,14 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A real Alertmanager with the manual's route, which notifies Tasuki and the team. */
-final class AlertDelivery implements AutoCloseable {
+final class AlertmanagerRoute implements AutoCloseable {
   private final Set<String> toPeople = ConcurrentHashMap.newKeySet();
   private final int port = Ports.free();
   private final Sandbox sandbox;
   private final LoopbackHttp people;
   private final ChildProcess alertmanager;
 
-  AlertDelivery(Sandbox sandbox, Path folder) throws IOException {
+  AlertmanagerRoute(Sandbox sandbox, Path folder) throws IOException {
     this.sandbox = sandbox;
     people = LoopbackHttp.start(0, this::receive);
     alertmanager =
