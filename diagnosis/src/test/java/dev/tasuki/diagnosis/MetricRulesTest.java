@@ -436,4 +436,23 @@ final class MetricRulesTest {
         .hasSize(mistake == null ? 0 : 1)
         .allSatisfy(lead -> assertThat(lead.summary().en()).contains(mistake));
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5,0.1,noisy-neighbour Pod/batch-x2x4z manual",
+    "5,0.4,slow Deployment/payments manual",
+    "15,0.1,slow Deployment/payments manual"
+  })
+  void onANodeThatDoesNotLookFullANeighbourIsBlamedIfItsVictimLostItsCpuAtThatTime(
+      int ago, double cpu, String cause) {
+    Snapshot snapshot =
+        new MeasuredShop(1)
+            .with(BUSY, "Node/n1", step(.1, ago, .55))
+            .with(CPU, "Pod/batch-x2x4z", "n1", step(Double.NaN, ago, 1.5))
+            .with(CPU, "Deployment/payments", "app", step(.4, 5, cpu))
+            .slow(.5, "payments", "api", "web")
+            .snapshot();
+
+    assertThat(Recordings.causes(snapshot)).containsExactly(cause);
+  }
 }

@@ -252,7 +252,8 @@ final class RealMetricsIT {
    * Pods cannot reach the host, so a Prometheus on the host federates the series of these shops,
    * and has the same rule.
    */
-  private static ChildProcess alerting(AlertmanagerRoute delivery, Shop... these) throws IOException {
+  private static ChildProcess alerting(AlertmanagerRoute delivery, Shop... these)
+      throws IOException {
     Path rules =
         Files.writeString(
             folder.resolve("rules.yml"),

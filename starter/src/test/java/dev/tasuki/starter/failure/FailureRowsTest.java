@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class FailureRowsTest {
   private static final Instant NOON = Instant.parse("2026-11-22T12:00:00Z");
   private static final String CRASH =
-      "{'causes': [{'kind': 'crash', 'namespace': 'shop', 'object': '%s', 'pod': '', 'container': '', 'summary': {'en': 'It crashes.', 'ja': ''},"
+      "{'causes': [{'kind': 'crash', 'namespace': 'shop', 'object': 'OBJECT', 'pod': '', 'container': '', 'summary': {'en': 'It crashes.', 'ja': ''},"
           + " 'evidence': [], 'fix': {'en': '', 'ja': ''}, 'before': '', 'after': ''}], 'texts': [], 'route': [], 'changes': [], 'series': [], 'leads': [], 'unchecked': []}";
 
   private final List<FailureRows.Listed> all = new ArrayList<>();
@@ -111,7 +111,8 @@ class FailureRowsTest {
             ? view
             : view.withFinding(
                 Optional.of(
-                    Json.read(CRASH.formatted(object).replace('\'', '"'), RunFinding.class))));
+                    Json.read(
+                        CRASH.replace("OBJECT", object).replace('\'', '"'), RunFinding.class))));
     return run.id();
   }
 

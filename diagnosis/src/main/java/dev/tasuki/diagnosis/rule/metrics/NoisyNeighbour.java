@@ -19,6 +19,9 @@ final class NoisyNeighbour {
   private static final double SATURATED = 0.7;
   private static final double CORES = 0.5;
 
+  /** Below this, the CPU use of a workload is too small to tell anything. */
+  private static final double WORKING = 0.05;
+
   private NoisyNeighbour() {}
 
   /** For each workload that has one. Those of one neighbour become one cause. */
@@ -40,7 +43,11 @@ final class NoisyNeighbour {
         measured
             .ofNode(node, Signal.BUSY)
             .flatMap(measured::rise)
-            .filter(rise -> rise.level() >= SATURATED && rise.beganBy(latency));
+            .filter(
+                rise ->
+                    rise.level() >= SATURATED
+                        ? rise.beganBy(latency)
+                        : rise.beganWith(latency) && isStarved(measured, victim, latency));
     if (busy.isEmpty()) {
       return Optional.empty();
     }
@@ -90,6 +97,26 @@ final class NoisyNeighbour {
       }
     }
     return Text.EMPTY;
+  }
+
+  /**
+   * It gets at most half the CPU that it had, and waits for nothing that it calls. A node need not
+   * look full then: its other processors may be reserved, stolen by the host, or used outside of
+   * Kubernetes.
+   */
+  private static boolean isStarved(SnapshotMetrics measured, Workload victim, Rise latency) {
+    if (measured.graph().withAllCallees(victim).stream()
+        .anyMatch(one -> !one.equals(victim) && measured.slow(one).isPresent())) {
+      return false;
+    }
+    return measured.all(victim, Signal.CPU).stream()
+        .anyMatch(
+            cpu -> {
+              double before =
+                  cpu.median(Instant.EPOCH, latency.since().minus(latency.blur())).orElse(0);
+              return before >= WORKING
+                  && cpu.median(latency.since(), latency.until()).orElse(before) <= before / 2;
+            });
   }
 
   private static Optional<Series> hog(
