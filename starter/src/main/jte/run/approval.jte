@@ -11,7 +11,7 @@
 @param List<ActionForm> actions
 !{var words = visit.words();}
 <section class="card request waiting">
-  <header>@template.parts.icon(name = "shield")<span class="grow">${words.text("inbox.approval")}</span><span>${words.text("until", words.time(question.expires()))}</span></header>
+  <header>@template.parts.icon(name = "shield")<span class="grow">${words.text("inbox.approval")}</span>@template.parts.badge(tone = Tone.ofRisk(question.risk()), label = words.risk(question.risk()))<span>${words.text("until", words.time(question.expires()))}</span></header>
   <div class="pad stack">
     <h2>${question.ask()}</h2>
     @if(!question.differences().isEmpty())
@@ -27,7 +27,8 @@
         <li>
           <p><strong>${StepRow.title(run, step.path(), words.language())}</strong> @template.parts.badge(tone = Tone.ofRisk(step.risk()), label = words.risk(step.risk()))</p>
           @for(var effect : step.effectTexts())
-            <p class="sentence">${words.said(effect)}</p>
+            !{var said = words.said(effect);}
+            <p class="${said.matches("(?s)[a-z]+ .*") ? "sentence" : null}">${said}</p>
           @else
             <p>${words.text("approval.unforeseen")}</p>
           @endfor

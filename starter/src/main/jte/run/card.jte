@@ -25,6 +25,7 @@
     <details class="more" id="finding-whole">
       <summary>${words.text("finding.evidence")}</summary>
       <div class="stack">
+        @if(!card.alert().isEmpty())<p class="muted">${card.alert()}</p>@endif
         <p class="written">${words.withLocalTimes(card.harm())} ${words.withLocalTimes(card.cause())}</p>
         @template.run.evidence(words = words, page = page, card = card)
       </div>

@@ -90,7 +90,7 @@ final class NightFixIT {
     return List.of(
         System.getProperty(
                 "tasuki.scenarios",
-                "crashloop,workload-diagnose,lambda-failure-recover,pod-oom-eviction-recover,load-balancer-recover")
+                "crashloop,workload-diagnose,lambda-failure-recover,image-pull-recover,load-balancer-recover")
             .split(",", -1));
   }
 
@@ -119,16 +119,22 @@ final class NightFixIT {
     }
     phone.follow(FIX);
     await("asks for approval", "document.querySelector('%s')".formatted(APPROVE));
+    look(scenario + "-approval");
     assertThat(phone.holds("document.querySelector('#finding .cause')"))
         .as("the finding stands above the request")
         .isTrue();
+    // Only a dangerous change is confirmed with a third tap.
+    if (phone.holds("document.querySelector('#asked .badge.bad')")) {
+      phone.page().evaluate("document.querySelector('[data-order=approve] summary').click()");
+      look(scenario + "-confirmation");
+    }
     assertThat(
             phone.holds(
                 "document.querySelector('%s').getBoundingClientRect().bottom + scrollY < document.querySelector('.side nav').getBoundingClientRect().top"
                     .formatted(APPROVE)))
         .as("Approve is in reach without scrolling")
         .isTrue();
-    look(scenario + "-approval");
+
     phone.follow(APPROVE);
 
     await(
@@ -145,7 +151,8 @@ final class NightFixIT {
       open("/console/" + page);
       look(page);
     }
-    assertThat(phone.page().errors()).isEmpty();
+    // A scenario that needs other settings restarts the starter under an open page.
+    assertThat(phone.page().errors()).allMatch(error -> error.contains("ERR_CONNECTION_REFUSED"));
   }
 
   private static void pictureOfTheManual() {

@@ -101,9 +101,12 @@ public record FindingCard(
             recovery));
   }
 
-  /** The first sentence of the cause, for a row of a list. */
+  /**
+   * For a row of a list: the first sentence in English. Japanese splits that sentence, so it stays
+   * whole.
+   */
   public String causeInOneLine() {
-    Matcher end = Pattern.compile("[.](?= [A-Z0-9])|。").matcher(cause);
+    Matcher end = Pattern.compile("[.](?= [A-Z0-9])").matcher(cause);
     return ShortText.of(named && end.find() ? cause.substring(0, end.end()) : cause, 300);
   }
 

@@ -79,6 +79,8 @@ public final class ScenarioSandbox implements AutoCloseable {
       }
       if (leastRights) {
         allow(shipped());
+      } else {
+        allowBesideAllActions();
       }
     } catch (IOException | RuntimeException e) {
       close();
@@ -95,6 +97,19 @@ public final class ScenarioSandbox implements AutoCloseable {
     if (sandbox.kubernetes() instanceof RealCluster cluster) {
       cluster.allow(
           ClusterRoles.of(runbooks.stream().flatMap(one -> one.calls().stream()).toList()));
+    }
+  }
+
+  /** The rights that depend on the kind of an object are known only from the runbooks. */
+  private void allowBesideAllActions() {
+    if (sandbox.kubernetes() instanceof RealCluster cluster) {
+      ClusterRoles ofRunbooks =
+          ClusterRoles.of(shipped().stream().flatMap(one -> one.calls().stream()).toList());
+      cluster.allow(
+          ClusterRoles.split(
+              Stream.of(RealCluster.permissions(), ofRunbooks.read(), ofRunbooks.change())
+                  .flatMap(List::stream)
+                  .toList()));
     }
   }
 

@@ -39,7 +39,10 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
       ActionForm approve =
           ActionForm.of("approve", text("approve"))
               .primary()
-              .saying(text("approve.about", run.target().name(), run.target().environment()));
+              .saying(
+                  question.ask()
+                      + " "
+                      + text("approve.about", run.target().name(), run.target().environment()));
       forms.add(
           question.confirm().isEmpty()
               ? approve
