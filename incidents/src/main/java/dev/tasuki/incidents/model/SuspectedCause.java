@@ -1,5 +1,6 @@
 package dev.tasuki.incidents.model;
 
+import dev.tasuki.record.Mode;
 import dev.tasuki.runs.finding.FindingText;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Optional;
  * A cause that a run of an incident has found. Its texts are not escaped.
  *
  * @param object at fault; may be empty
- * @param run the last one that has found it
+ * @param run the last diagnosis that has found it, or else the first execution
  */
 public record SuspectedCause(String object, String text, IncidentRun run) {
   private static final int MOST = 3;
@@ -30,7 +31,10 @@ public record SuspectedCause(String object, String text, IncidentRun run) {
       if (cause.isPresent()) {
         String object = run.finding().orElseThrow().object();
         String subject = run.target() + " " + (object.isEmpty() ? cause.get().en() : object);
-        causes.put(subject, new SuspectedCause(object, cause.get().in(language), run));
+        // A fix only repeats what its diagnosis has found.
+        if (!run.mode().equals(Mode.EXECUTE.word()) || !causes.containsKey(subject)) {
+          causes.put(subject, new SuspectedCause(object, cause.get().in(language), run));
+        }
       }
     }
     return causes.values().stream().limit(MOST).toList();
