@@ -33,7 +33,8 @@ class ObjectHandlersIT {
           new Permission.Rbac("", "configmaps", List.of("get", "create", "patch")),
           new Permission.Rbac("", "secrets", List.of("get", "create", "patch")),
           new Permission.Rbac("apps", "deployments", List.of("get", "create", "patch")),
-          new Permission.Rbac("apps", "deployments/scale", List.of("get", "patch")));
+          new Permission.Rbac("apps", "deployments/scale", List.of("get", "patch")),
+          new Permission.Rbac("autoscaling", "horizontalpodautoscalers", List.of("list")));
 
   @RegisterExtension private final Shop shop = Shop.withNodes(1);
   private final ClusterHandlers onCluster = shop.onCluster();
