@@ -16,7 +16,7 @@ before.evidence: 変更前の Deployment
 same.message: ${vars.name} のイメージは Pod ${vars.fault.pod} のものと異なります。ロールアウトを待ってください。
 pin.title: イメージを設定
 pin.gate: >-
-  ${vars.name} の ${steps.pods.wanted} を ${vars.image} に置き換えますか？すべての Pod が入れ替わります。影響を受ける稼働中の Pod: ${steps.app.available} 個。新しい Pod の事前確認はなく、更新戦略で維持されるのは ${steps.app.kept} 個です。
+  ${vars.name} を存在するイメージに変更しますか？${steps.pods.wanted} を ${vars.image} に置き換えます。すべての Pod が入れ替わります。影響を受ける稼働中の Pod: ${steps.app.available} 個。新しい Pod の事前確認はなく、更新戦略で維持されるのは ${steps.app.kept} 個です。
 unpin.title: 実行前のリビジョンに戻す
 why.title: 原因を診断
 well.message: ${steps.why.finding.ja}

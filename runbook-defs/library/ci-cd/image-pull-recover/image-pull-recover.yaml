@@ -117,7 +117,8 @@ act:
       - id: pin
         title: Set the image
         gate: >-
-          Replace ${steps.pods.wanted} by ${vars.image} in ${vars.name}? All its pods are replaced. Serving pods at stake:
+          Give ${vars.name} an image that exists? It gets ${vars.image} instead of ${steps.pods.wanted}.
+          All its pods are replaced. Serving pods at stake:
           ${steps.app.available}. No fresh pod is tried first; its rollout strategy alone keeps ${steps.app.kept} available.
         guards:
           - workload-may-roll: { namespace: "${params.namespace}", workload: "${vars.name}", revision: "${vars.release.revision}",

@@ -22,7 +22,7 @@ before.evidence: 登録解除前のターゲット
 deregister.title: ${vars.names.join(", ")} の登録を解除
 deregister.gate: >-
   ${vars.names.join(", ")} の登録を解除しますか？処理中のリクエストは完了でき、負荷はほかのターゲットに移ります。
-  Auto Scaling グループや ECS サービスが置き換えることがあります。${steps.lb.finding.ja}
+  解除したターゲットは、Auto Scaling グループや ECS サービスが置き換えることがあります。${steps.lb.finding.ja}
 register.title: ターゲットを再登録
 calm.title: エラー率が平常に戻るまで確認
 calm.status: ${result.finding.ja}

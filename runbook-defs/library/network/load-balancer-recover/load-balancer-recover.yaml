@@ -60,7 +60,7 @@ act:
     title: Deregister ${vars.names.join(", ")}
     gate: >-
       Deregister ${vars.names.join(", ")}? Open requests may finish, and the other targets take the load. An Auto Scaling group
-      or ECS service may then replace them. ${steps.lb.finding.en}
+      or ECS service may then replace what was deregistered. ${steps.lb.finding.en}
     guards:
       - targets-stand-out: { loadBalancer: "${params.loadBalancer}", targetGroup: "${steps.lb.targetGroup}", targets: "${vars.names}", region: "${params.region}" }
     action: aws.call

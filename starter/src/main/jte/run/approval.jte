@@ -13,7 +13,8 @@
 <section class="card request waiting">
   <header>@template.parts.icon(name = "shield")<span class="grow">${words.text("inbox.approval")}</span>@template.parts.badge(tone = Tone.ofRisk(question.risk()), label = words.risk(question.risk()))<span>${words.text("until", words.time(question.expires()))}</span></header>
   <div class="pad stack">
-    <h2>${question.ask()}</h2>
+    !{var ask = question.ask().split("(?<=[?] |？)", 2);}
+    <div><h2>${ask[0]}</h2>@if(ask.length > 1)<p>${ask[1]}</p>@endif</div>
     @if(!question.differences().isEmpty())
       <div class="banner held">
         <div>
