@@ -100,26 +100,16 @@ public record Series(
 
   /** As it was at that time; absent if it had not begun. */
   public Optional<Series> until(Instant time) {
-    int count = between(Instant.EPOCH, time).size();
-    return count == 0
-        ? Optional.empty()
-        : Optional.of(
-            new Series(
-                signal,
-                source,
-                namespace,
-                object,
-                part,
-                window,
-                times.subList(0, count),
-                values.subList(0, count)));
+    return slice(0, between(Instant.EPOCH, time).size());
   }
 
   /** Without its earlier values; absent if it had ended by then. */
   public Optional<Series> since(Instant time) {
-    int size = times.size();
-    int first = size - between(time, end()).size();
-    return first == size
+    return slice(times.size() - between(time, end()).size(), times.size());
+  }
+
+  private Optional<Series> slice(int from, int to) {
+    return from == to
         ? Optional.empty()
         : Optional.of(
             new Series(
@@ -129,8 +119,8 @@ public record Series(
                 object,
                 part,
                 window,
-                times.subList(first, size),
-                values.subList(first, size)));
+                times.subList(from, to),
+                values.subList(from, to)));
   }
 
   public String shown(double value) {
