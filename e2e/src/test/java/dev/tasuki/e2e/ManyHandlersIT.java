@@ -58,7 +58,9 @@ final class ManyHandlersIT {
       assertThat(cluster.find(NOTE)).isEmpty();
       assertThat(changes(cluster, "configmaps")).as("made, and deleted").isEqualTo(2);
       assertThat(changes(cluster, "deployments/scale")).as("up once, and down").isEqualTo(2);
-      assertThat(changes(cluster, "deployments")).as("resized, restarted, resized").isEqualTo(3);
+      assertThat(changes(cluster, "deployments"))
+          .as("marked, resized, restarted, resized, marked")
+          .isEqualTo(5);
     }
   }
 

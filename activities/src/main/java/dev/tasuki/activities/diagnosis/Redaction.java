@@ -107,7 +107,7 @@ final class Redaction {
             object
                 .putObject(ApiObject.REVERTED)
                 .put("by", one.by())
-                .put("at", one.at().toString())
+                .put(one.at().isPresent() ? "at" : "after", one.at().orElse(one.after()).toString())
                 .put("field", one.field()));
     return new ApiObject(object);
   }

@@ -78,17 +78,19 @@ public final class Phrases {
   /** Who has lately reverted a change that Tasuki made to it. */
   public static Optional<Text> reverted(Situation situation, ApiObject object) {
     JsonNode revert = object.json().path(ApiObject.REVERTED);
-    Instant at = ApiFields.time(revert.path("at"));
+    Instant at = ApiFields.time(revert.path(revert.has("at") ? "at" : "after"));
     if (!revert.isObject() || !situation.recent(at)) {
       return Optional.empty();
     }
+    String by = revert.path("by").asText();
+    if (by.isEmpty()) {
+      return Optional.of(Text.of("diagnosis.zero-again", object.id(), situation.age(at)));
+    }
+    String field = revert.path("field").asText();
     return Optional.of(
-        Text.of(
-            "diagnosis.reverted",
-            revert.path("by").asText(),
-            revert.path("field").asText(),
-            object.id(),
-            situation.age(at)));
+        revert.has("at")
+            ? Text.of("diagnosis.reverted", by, field, object.id(), situation.age(at))
+            : Text.of("diagnosis.reverted-since", by, field, object.id(), situation.age(at)));
   }
 
   /** The latest change of its replica count; empty if there was none lately. */

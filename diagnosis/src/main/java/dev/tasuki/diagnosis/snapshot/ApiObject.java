@@ -14,7 +14,11 @@ public final class ApiObject {
   /** The field in which a snapshot says which tool manages the object. */
   public static final String MANAGED_BY = "managedBy";
 
-  /** Who has reverted a change by Tasuki: {@code by}, {@code at} and {@code field}. */
+  /**
+   * Who has reverted a change by Tasuki: {@code by}, {@code field} and {@code at}. If that time is
+   * not on record, {@code after} has the time of Tasuki's change. {@code by} is empty for a scaling
+   * to zero, whose author is not recorded.
+   */
   public static final String REVERTED = "reverted";
 
   /** The field in which a snapshot keeps what {@code kubectl apply} last applied. */

@@ -4,16 +4,21 @@ import static dev.tasuki.activities.tests.kubernetes.Refusals.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.kubernetes.view.ChangeMark;
+import dev.tasuki.attempt.Look;
+import dev.tasuki.catalogue.Permission;
+import dev.tasuki.catalogue.kubernetes.ApplyObject;
 import dev.tasuki.catalogue.kubernetes.PatchObject;
 import dev.tasuki.catalogue.kubernetes.SetField;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
+import dev.tasuki.catalogue.kubernetes.workload.Scale;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources;
 import dev.tasuki.catalogue.kubernetes.workload.WorkloadHealth;
 import dev.tasuki.problem.RunbookError;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,14 +48,19 @@ class RevertedChangeIT {
 
   /** Sets fields of the container as Argo CD's client-side apply does. */
   private void sync(String fields) {
+    syncSpec(
+        "{\"template\": {\"spec\": {\"containers\": [{\"name\": \"main\", %s}]}}}"
+            .formatted(fields));
+  }
+
+  private void syncSpec(String spec) {
     shop.deployed("api")
         .patch(
             new PatchContext.Builder()
                 .withPatchType(PatchType.STRATEGIC_MERGE)
                 .withFieldManager("argocd-controller")
                 .build(),
-            "{\"spec\": {\"template\": {\"spec\": {\"containers\": [{\"name\": \"main\", %s}]}}}}"
-                .formatted(fields));
+            "{\"spec\": %s}".formatted(spec));
   }
 
   private static RealAttempt attempt() {
@@ -128,16 +138,7 @@ class RevertedChangeIT {
     handlers.act(
         SetField.CONTRACT,
         new SetField.Input("Deployment", shop.namespace(), "api", "/spec/replicas", "1", "2"));
-    handlers.act(
-        PatchObject.CONTRACT,
-        new PatchObject.Input(
-            "Deployment",
-            "",
-            shop.namespace(),
-            "api",
-            Map.of("spec", Map.of("replicas", 1)),
-            "",
-            ""));
+    patchReplicas(1);
     assertThat(health().hopeless()).isFalse();
   }
 
@@ -145,10 +146,8 @@ class RevertedChangeIT {
   void aDiagnosisSaysWhoHasBroughtTheFaultBack() {
     shop.create(
         "apiVersion: v1\nkind: Service\nmetadata: { name: api }\nspec: { selector: { app: apx }, ports: [ { port: 80 } ] }");
-    Diagnose.Input input = new Diagnose.Input(shop.namespace(), "Service/api", Duration.ofHours(2));
-    assertThat(handlers.output(Diagnose.CONTRACT, input).finding().en())
-        .contains("apx")
-        .doesNotContain("reverted the change");
+
+    assertThat(finding("Service/api")).contains("apx").doesNotContain("reverted the change");
     handlers.act(
         SetField.CONTRACT,
         new SetField.Input(
@@ -170,20 +169,14 @@ class RevertedChangeIT {
                 .build(),
             "{\"spec\": {\"selector\": {\"app\": \"apx\"}}}");
 
-    assertThat(handlers.output(Diagnose.CONTRACT, input).finding().en())
+    assertThat(finding("Service/api"))
         .contains(
             "kustomize-controller reverted the change that Tasuki had made to /spec/selector/app of Service/api");
   }
 
   @Test
   void aPreviewNamesTheControllerOfTheFieldThatChangesAndOfNoOther() {
-    shop.create(
-        """
-        apiVersion: autoscaling/v2
-        kind: HorizontalPodAutoscaler
-        metadata: { name: api }
-        spec: { maxReplicas: 3, scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api } }
-        """);
+    autoscaleUpTo(3);
     SetField.Input replicas =
         new SetField.Input("Deployment", shop.namespace(), "api", "/spec/replicas", "1", "2");
     SetField.Input limit =
@@ -196,27 +189,22 @@ class RevertedChangeIT {
   }
 
   private void patchReplicas(int replicas) {
-    handlers.act(
-        PatchObject.CONTRACT,
-        new PatchObject.Input(
-            "Deployment",
-            "",
-            shop.namespace(),
-            "api",
-            Map.of("spec", Map.of("replicas", replicas)),
-            "",
-            ""),
-        attempt());
+    handlers.act(PatchObject.CONTRACT, patchOfReplicas(replicas), attempt());
+  }
+
+  private PatchObject.Input patchOfReplicas(int replicas) {
+    return new PatchObject.Input(
+        "Deployment",
+        "",
+        shop.namespace(),
+        "api",
+        Map.of("spec", Map.of("replicas", replicas)),
+        "",
+        "");
   }
 
   private void syncReplicas(int replicas) {
-    shop.deployed("api")
-        .patch(
-            new PatchContext.Builder()
-                .withPatchType(PatchType.JSON_MERGE)
-                .withFieldManager("argocd-controller")
-                .build(),
-            "{\"spec\": {\"replicas\": %d}}".formatted(replicas));
+    syncSpec("{\"replicas\": %d}".formatted(replicas));
   }
 
   @Test
@@ -236,5 +224,195 @@ class RevertedChangeIT {
     assertThat(health().hopeless()).isFalse();
     assertThat(shop.deployed("api").get().getMetadata().getAnnotations())
         .doesNotContainKey(ChangeMark.ANNOTATION);
+  }
+
+  private void autoscaleUpTo(int most) {
+    shop.create(
+        """
+        apiVersion: autoscaling/v2
+        kind: HorizontalPodAutoscaler
+        metadata: { name: api }
+        spec: { maxReplicas: %d, scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: api } }
+        """
+            .formatted(most));
+  }
+
+  private Scale.Output scale(int replicas, RealAttempt attempt) {
+    return handlers.output(
+        Scale.CONTRACT,
+        new Scale.Input("Deployment", shop.namespace(), "api", replicas, -1, 0, 10),
+        attempt);
+  }
+
+  private String finding(String of) {
+    Diagnose.Input input = new Diagnose.Input(shop.namespace(), of, Duration.ofHours(2));
+    return handlers.output(Diagnose.CONTRACT, input).finding().en();
+  }
+
+  @Test
+  void aScaleThatStaysEndsTheWaitWellAndOneThatIsRevertedIsNoticed() {
+    scale(2, attempt());
+    shop.await(() -> health().done() && health().available() == 2);
+    assertThat(health().seen().en()).doesNotContain("reverted", "autoscaler");
+
+    syncReplicas(1);
+
+    assertThat(health().hopeless()).isTrue();
+    assertThat(health().seen().en()).startsWith(REVERTED + "/spec/replicas at 20");
+  }
+
+  /** Sets the replicas through the scale subresource, as kubectl and autoscalers do. */
+  private void scaleAs(String manager, int replicas) {
+    shop.client()
+        .raw(
+            "/apis/apps/v1/namespaces/%s/deployments/api/scale?fieldManager=%s"
+                .formatted(shop.namespace(), manager),
+            "PUT",
+            Map.of(
+                "apiVersion",
+                "autoscaling/v1",
+                "kind",
+                "Scale",
+                "metadata",
+                Map.of("name", "api"),
+                "spec",
+                Map.of("replicas", replicas)));
+  }
+
+  @Test
+  void aRevertThroughTheScaleSubresourceIsNoticedAlthoughItLeavesNoTime() {
+    scale(2, attempt());
+    scaleAs("night-job", 3);
+    assertThat(health().hopeless()).isFalse();
+
+    scaleAs("night-job", 1);
+
+    assertThat(health().seen().en()).startsWith("night-job reverted the change of /spec/replicas;");
+    syncSpec("{\"template\": {\"spec\": {\"serviceAccountName\": \"missing\"}}}");
+    shop.await(() -> finding(API).contains("missing"));
+    assertThat(finding(API))
+        .contains("night-job reverted the change that Tasuki had made to /spec/replicas");
+  }
+
+  @Test
+  void aRevertToZeroIsNoticedAlthoughItLeavesNoAuthor() {
+    shop.create(
+        "apiVersion: v1\nkind: Service\nmetadata: { name: api }\nspec: { selector: { app: api }, ports: [ { port: 80 } ] }");
+    scaleAs("night-job", 0);
+    scale(2, attempt());
+
+    scaleAs("night-job", 0);
+
+    assertThat(health().hopeless()).isTrue();
+    assertThat(health().seen().en()).startsWith("the workload has been scaled to zero again");
+    shop.await(() -> shop.pods().isEmpty());
+    assertThat(finding("Service/api")).contains("It is at zero again");
+  }
+
+  @Test
+  void aScaleToZeroByTasukiIsNoRevert() {
+    scaleAs("night-job", 0);
+    scale(2, attempt());
+
+    scale(0, attempt());
+
+    assertThat(health().hopeless()).isFalse();
+  }
+
+  @Test
+  void aScaleThatIsLostBeforeItsMarkIsMarkedByTheNextAttempt() {
+    RealAttempt lost = attempt().lostAfter(1);
+    assertRefused(RunbookError.FENCED, () -> scale(2, lost), "lost");
+
+    assertThat(scale(2, lost.again()).previous()).isEqualTo(1);
+    syncReplicas(1);
+
+    assertThat(health().seen().en()).startsWith(REVERTED + "/spec/replicas");
+  }
+
+  @Test
+  void afterAScaleWasTakenBackOthersMaySetEitherValue() {
+    scale(2, attempt());
+    scale(1, attempt());
+    syncReplicas(2);
+
+    assertThat(health().hopeless()).isFalse();
+  }
+
+  @Test
+  void anAutoscalerThatSetsTheOldCountAgainIsNamedAndTheWaitGoesOn() {
+    scale(2, attempt());
+
+    autoscaleUpTo(1);
+    shop.await(() -> shop.deployed("api").get().getSpec().getReplicas() == 1);
+
+    assertThat(health().hopeless()).isFalse();
+    assertThat(health().seen().en())
+        .startsWith(
+            "the autoscaler HorizontalPodAutoscaler %s/api has since set the replicas to 1"
+                .formatted(shop.namespace()));
+  }
+
+  private ApplyObject.Input applyOfReplicas(int replicas) {
+    return new ApplyObject.Input(
+        "Deployment",
+        "",
+        shop.namespace(),
+        "api",
+        Map.of("spec", Map.of("replicas", replicas)),
+        true);
+  }
+
+  private boolean applyReplicas(int replicas) {
+    ApplyObject.Input input = applyOfReplicas(replicas);
+    Look look = handlers.look(ApplyObject.CONTRACT, input);
+    assertThat(look.effects()).noneMatch(line -> line.contains(ChangeMark.ANNOTATION));
+    return handlers.act(ApplyObject.CONTRACT, input, RealAttempt.approved(look.facts())).changed();
+  }
+
+  @Test
+  void anApplyThatStaysIsNotRepeatedAndOneThatIsRevertedIsNoticed() {
+    assertThat(applyReplicas(2)).isTrue();
+    assertThat(applyReplicas(2)).isFalse();
+    assertThat(health().hopeless()).isFalse();
+
+    syncReplicas(1);
+
+    assertThat(health().hopeless()).isTrue();
+    assertThat(health().seen().en()).startsWith(REVERTED + "/spec/replicas at 20");
+  }
+
+  @Test
+  void anApplyThatIsTakenBackLeavesNoMark() {
+    applyReplicas(2);
+    applyReplicas(1);
+
+    assertThat(shop.deployed("api").get().getMetadata().getAnnotations())
+        .doesNotContainKey(ChangeMark.ANNOTATION);
+  }
+
+  @Test
+  void anApplyReplacesTheMarkOfAPatch() {
+    applyReplicas(2);
+    limit("128Mi", Duration.ZERO, attempt());
+    applyReplicas(3);
+
+    syncReplicas(2);
+
+    assertThat(health().seen().en()).startsWith(REVERTED + "/spec/replicas");
+  }
+
+  @Test
+  void theDoubtAboutAutoscalersFollowsTheFieldsOfAPreview() {
+    HandlersOnCluster narrow =
+        shop.onCluster()
+            .handlersOf(
+                List.of(new Permission.Rbac("apps", "deployments", List.of("get", "patch"))));
+
+    assertThat(narrow.look(PatchObject.CONTRACT, patchOfReplicas(2), attempt()).effects())
+        .satisfiesExactly(
+            header -> assertThat(header).contains("Deployment"),
+            field -> assertThat(field).isEqualTo("spec.replicas: 1 → 2"),
+            doubt -> assertThat(doubt).contains("may not list", "HorizontalPodAutoscaler"));
   }
 }

@@ -4,6 +4,7 @@ import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Who controls a field.
@@ -28,14 +29,19 @@ public record Control(
 
   /** What becomes of a change in the cluster, and where to make it; absent if it simply stays. */
   public Optional<Text> notice() {
-    if (unlisted.isEmpty() || reverts()) {
-      return noticeOfChain();
-    }
-    Text doubt = Text.of("control.unlisted", String.join(", ", unlisted), object);
-    return Optional.of(noticeOfChain().map(known -> Text.join(" ", known, doubt)).orElse(doubt));
+    List<Text> parts = Stream.concat(noticeOfChain().stream(), doubt().stream()).toList();
+    return parts.isEmpty() ? Optional.empty() : Optional.of(Text.join(" ", parts));
   }
 
-  private Optional<Text> noticeOfChain() {
+  /** Which controllers could not be looked for; absent if the change is reverted anyway. */
+  public Optional<Text> doubt() {
+    return unlisted.isEmpty() || reverts()
+        ? Optional.empty()
+        : Optional.of(Text.of("control.unlisted", String.join(", ", unlisted), object));
+  }
+
+  /** The notice without the doubt. */
+  public Optional<Text> noticeOfChain() {
     if (chain.isEmpty()) {
       return Optional.empty();
     }

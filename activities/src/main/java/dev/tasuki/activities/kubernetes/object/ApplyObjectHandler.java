@@ -35,12 +35,14 @@ public record ApplyObjectHandler(KubernetesClients clients)
    * What would be done.
    *
    * @param found absent if there is none
+   * @param then the object after a dry run
    * @param manifest complete, with what it is conditional on
    * @param fields that change
    */
   private record Plan(
       OneObject object,
       Optional<GenericKubernetesResource> found,
+      GenericKubernetesResource then,
       SortedMap<String, Object> manifest,
       List<String> fields,
       List<Ownership> taken,
@@ -91,8 +93,20 @@ public record ApplyObjectHandler(KubernetesClients clients)
           attempt.progress(
               Map.of(
                   UID, plan.uid(), "line", "makes %s as wanted".formatted(place(input).shown())));
-          return output(plan, plan.object().apply(plan.manifest(), plan.force()));
+          return output(plan, send(input, plan, attempt));
         });
+  }
+
+  private GenericKubernetesResource send(Input input, Plan plan, Attempt attempt) {
+    if (plan.found().isEmpty()) {
+      return plan.object().apply(plan.manifest(), plan.force());
+    }
+    Map<String, Object> marked =
+        AppliedMark.added(
+            plan.manifest(), changes(input).pointers(), plan.found().get(), plan.then(), attempt);
+    // Force takes nothing more than the mark, since the request is bound to the version that the
+    // dry run has seen.
+    return plan.object().apply(marked, plan.force() || AppliedMark.stays(plan.then()));
   }
 
   /**
@@ -193,8 +207,9 @@ public record ApplyObjectHandler(KubernetesClients clients)
       new RunProtections(found.get(), place, attempt).checkChange(then);
     }
     List<String> fields =
-        found.isPresent() ? ObjectDifferences.between(found.get(), then) : List.of(CREATES);
-    return new Plan(object, found, manifest, fields, fields.isEmpty() ? List.of() : taken, force);
+        found.isPresent() ? AppliedMark.differences(found.get(), then) : List.of(CREATES);
+    return new Plan(
+        object, found, then, manifest, fields, fields.isEmpty() ? List.of() : taken, force);
   }
 
   private static boolean takesItsOwnBack(

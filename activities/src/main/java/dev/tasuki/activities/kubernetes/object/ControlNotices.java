@@ -1,6 +1,7 @@
 package dev.tasuki.activities.kubernetes.object;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.control.Control;
 import dev.tasuki.activities.kubernetes.control.ControllerSearch;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.attempt.Look;
@@ -33,43 +34,55 @@ final class ControlNotices {
     this.changes = changes;
   }
 
-  /** The preview with the notices after its first line, where no limit cuts them off. */
+  /**
+   * What is added to a preview. No limit of lines cuts either off.
+   *
+   * @param warnings what is known to become of the change; they follow the first line
+   * @param remarks they follow the last line
+   */
+  private record Notices(List<Text> warnings, List<Text> remarks) {
+    static final Notices NONE = new Notices(List.of(), List.of());
+  }
+
   Look addedTo(Look look) {
-    List<Text> notices = notices();
-    if (notices.isEmpty()) {
+    Notices notices = notices();
+    if (notices.equals(Notices.NONE)) {
       return look;
     }
     List<Text> lines = new ArrayList<>(look.effectTexts());
-    lines.addAll(Math.min(1, lines.size()), notices);
-    return Look.of(look.facts(), Effects.of(lines, List.of()), look.fidelity());
+    lines.addAll(Math.min(1, lines.size()), notices.warnings());
+    return Look.of(look.facts(), Effects.endingWith(lines, notices.remarks()), look.fidelity());
   }
 
-  private List<Text> notices() {
+  private Notices notices() {
     if (changes.pointers().isEmpty()) {
-      return List.of();
+      return Notices.NONE;
     }
     OneObject object = new OneObject(clients, attempt, changes.place());
     try {
-      return object.find().map(found -> notices(object, found)).orElse(List.of());
+      return object.find().map(found -> notices(object, found)).orElse(Notices.NONE);
     } catch (KubernetesClientException | RunbookException e) {
       LOG.warn("the controllers of {} could not be read", changes.place().shown(), e);
-      return List.of(Text.of("object.control-unknown", changes.place().shown()));
+      return new Notices(
+          List.of(), List.of(Text.of("object.control-unknown", changes.place().shown())));
     }
   }
 
-  private List<Text> notices(OneObject object, GenericKubernetesResource found) {
-    ControllerSearch controllers = new ControllerSearch(clients.reading(attempt.call()));
-    List<Text> notices =
+  private Notices notices(OneObject object, GenericKubernetesResource found) {
+    ControllerSearch search = new ControllerSearch(clients.reading(attempt.call()));
+    List<Control> controls =
+        changes.pointers().stream()
+            .limit(MOST_FIELDS)
+            .map(field -> search.of(found, field))
+            .toList();
+    List<Text> warnings =
         new ArrayList<>(
-            changes.pointers().stream()
-                .limit(MOST_FIELDS)
-                .flatMap(field -> controllers.of(found, field).notice().stream())
-                .distinct()
-                .toList());
+            controls.stream().flatMap(one -> one.noticeOfChain().stream()).distinct().toList());
     if (HelmFields.of(found).isPresent() && !mayHandBack(object, found)) {
-      notices.add(Text.of("helm.cannot-hand-back", changes.place().shown()));
+      warnings.add(Text.of("helm.cannot-hand-back", changes.place().shown()));
     }
-    return notices;
+    return new Notices(
+        warnings, controls.stream().flatMap(one -> one.doubt().stream()).distinct().toList());
   }
 
   /** The right to change a subresource, such as the scale, is not enough for that. */

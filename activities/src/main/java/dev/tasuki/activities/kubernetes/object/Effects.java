@@ -16,6 +16,13 @@ public final class Effects {
     return lines.size() <= MOST ? lines : first(MOST - 1, lines);
   }
 
+  /** As many of the lines as leave room for all of {@code last}, and then these. */
+  static List<Text> endingWith(List<Text> lines, List<Text> last) {
+    int room = MOST - last.size();
+    List<Text> shown = lines.size() <= room ? lines : first(room - 1, lines);
+    return Stream.concat(shown.stream(), last.stream()).toList();
+  }
+
   /** So many of the lines, and one that counts the rest, if there is any. */
   public static List<Text> first(int shown, List<Text> lines) {
     return lines.size() <= shown

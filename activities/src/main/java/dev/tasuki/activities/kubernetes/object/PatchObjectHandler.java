@@ -1,8 +1,6 @@
 package dev.tasuki.activities.kubernetes.object;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
-import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.activities.kubernetes.view.ObjectDifferences;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
@@ -12,7 +10,6 @@ import dev.tasuki.catalogue.kubernetes.PatchObject.Input;
 import dev.tasuki.catalogue.kubernetes.PatchObject.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
-import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
@@ -71,15 +68,7 @@ public record PatchObjectHandler(KubernetesClients clients)
     if (!input.subresource().isEmpty()) {
       return input.patch();
     }
-    JsonNode before = Json.mapper().valueToTree(plan.found());
-    JsonNode after = Json.mapper().valueToTree(plan.then());
-    List<String> replaced =
-        ChangeMark.isTakenBack(before, after)
-            ? List.of()
-            : changes(input).pointers().stream()
-                .flatMap(
-                    field -> ChangeMark.replaced(field, before.at(field), after.at(field)).stream())
-                .toList();
+    List<String> replaced = Reverts.replaced(changes(input).pointers(), plan.found(), plan.then());
     return Reverts.marked(input.patch(), plan.found(), replaced, attempt);
   }
 

@@ -1,7 +1,5 @@
 package dev.tasuki.activities.kubernetes.view;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.tasuki.values.json.Json;
@@ -21,6 +19,12 @@ import java.util.TreeMap;
 public final class ChangeMark {
   public static final String ANNOTATION = "tasuki.dev/replaced";
 
+  /** The annotation where it has to stay, and nothing is replaced. */
+  public static final String NONE = "{}";
+
+  /** The field that autoscalers set. */
+  public static final String REPLICAS = "/spec/replicas";
+
   private static final int MOST_FIELDS = 5;
   private static final int LONGEST_FIELD = 300;
   private static final int DIGITS = 8;
@@ -30,10 +34,11 @@ public final class ChangeMark {
    * A field that has its replaced value again.
    *
    * @param run the mark of the run whose change is gone
-   * @param by the field manager that has set it
-   * @param at when that manager last wrote the object
+   * @param by the field manager that has set it; empty if that is not on record
+   * @param at when that manager last wrote the object; absent if it used the scale subresource
+   * @param after when Tasuki last wrote the object
    */
-  public record Revert(String run, String field, String by, Instant at) {}
+  public record Revert(String run, String field, String by, Optional<Instant> at, Instant after) {}
 
   private ChangeMark() {}
 
@@ -89,8 +94,7 @@ public final class ChangeMark {
    * Whether a change puts back what the last marked one replaced, as the end of a suspension does.
    */
   public static boolean isTakenBack(JsonNode before, JsonNode after) {
-    JsonNode fields =
-        parsed(before.at("/metadata/annotations").path(ANNOTATION).asText()).path("fields");
+    JsonNode fields = markOf(before).path("fields");
     return !fields.isEmpty()
         && fields
             .propertyStream()
@@ -101,9 +105,12 @@ public final class ChangeMark {
                         && field.getValue().asText().equals(digest(after, field.getKey())));
   }
 
-  /** Who has reverted the last marked change. Tasuki's own undo is no revert. */
+  /**
+   * Who has reverted the last marked change. Tasuki's own undo is no revert, and neither is the
+   * decision of an autoscaler.
+   */
   public static Optional<Revert> revertOf(JsonNode object) {
-    JsonNode mark = parsed(object.at("/metadata/annotations").path(ANNOTATION).asText());
+    JsonNode mark = markOf(object);
     return mark.path("fields")
         .propertyStream()
         .limit(MOST_FIELDS)
@@ -113,63 +120,63 @@ public final class ChangeMark {
                     && field.getValue().asText().equals(digest(object, field.getKey())))
         .flatMap(
             field ->
-                writer(object, field.getKey()).stream()
-                    .map(
-                        entry ->
-                            new Revert(
-                                ObjectDifferences.plain(mark.path("run").asText(), 512),
-                                ObjectDifferences.plain(field.getKey(), 200),
-                                ObjectDifferences.plain(entry.path("manager").asText(), 128),
-                                time(entry))))
+                writer(object, field.getKey())
+                    .map(by -> revert(object, field.getKey(), by))
+                    .stream())
         .findFirst();
+  }
+
+  private static Revert revert(JsonNode object, String field, JsonNode writer) {
+    return new Revert(
+        ObjectDifferences.plain(markOf(object).path("run").asText(), 512),
+        ObjectDifferences.plain(field, 200),
+        manager(writer),
+        writer.has("time") ? Optional.of(time(writer)) : Optional.empty(),
+        lastOwnWrite(object));
+  }
+
+  /** The field manager of an autoscaler that has set the replicas since this run did. */
+  public static Optional<String> autoscalerSince(String run, JsonNode object) {
+    JsonNode mark = markOf(object);
+    if (!mark.path("run").asText().equals(run) || !mark.path("fields").has(REPLICAS)) {
+      return Optional.empty();
+    }
+    return FieldOwners.of(object, REPLICAS).stream()
+        .filter(FieldOwners::isAutoscaler)
+        .findFirst()
+        .map(ChangeMark::manager);
   }
 
   /** Tasuki took the field by changing it, so whoever else owns it now has written it since. */
   private static Optional<JsonNode> writer(JsonNode object, String field) {
-    List<JsonNode> entries = object.at("/metadata/managedFields").valueStream().toList();
-    List<JsonNode> owners =
-        entries.stream()
-            .filter(entry -> owns(entry.path("fieldsV1"), object, JsonPointer.compile(field)))
-            .toList();
-    Instant lastOwnWrite =
-        entries.stream()
-            .filter(ChangeMark::isTasuki)
-            .map(ChangeMark::time)
-            .max(Comparator.naturalOrder())
-            .orElse(Instant.EPOCH);
+    List<JsonNode> owners = FieldOwners.of(object, field);
+    if (owners.stream().anyMatch(FieldOwners::isAutoscaler)) {
+      return Optional.empty();
+    }
+    // Whoever sets zero through the scale subresource leaves the field without an owner.
+    if (owners.isEmpty() && field.equals(REPLICAS) && object.at(REPLICAS).asLong(1) == 0) {
+      return Optional.of(MissingNode.getInstance());
+    }
+    Instant lastOwnWrite = lastOwnWrite(object);
     return owners.stream()
-        .filter(entry -> entry.has("time") && !isTasuki(entry))
+        .filter(entry -> (entry.has("time") || FieldOwners.isScaling(entry)) && !isTasuki(entry))
         // Helm also owns what Tasuki has handed back to it.
-        .filter(
-            entry ->
-                !entry.path("manager").asText().contains("helm")
-                    || !time(entry).isBefore(lastOwnWrite))
+        .filter(entry -> !manager(entry).contains("helm") || !time(entry).isBefore(lastOwnWrite))
         .max(Comparator.comparing(ChangeMark::time));
   }
 
-  /** A map or list that is owned as a whole has no entries for its parts. */
-  private static boolean owns(JsonNode owned, JsonNode value, JsonPointer rest) {
-    if (owned.isMissingNode() || owned.isEmpty() || rest.matches()) {
-      return !owned.isMissingNode();
-    }
-    if (!value.isArray()) {
-      String name = rest.getMatchingProperty();
-      return owns(owned.path("f:" + name), value.path(name), rest.tail());
-    }
-    JsonNode item = value.path(rest.getMatchingIndex());
-    return owned
-        .propertyStream()
-        .anyMatch(
-            entry -> isKeyOf(entry.getKey(), item) && owns(entry.getValue(), item, rest.tail()));
+  private static Instant lastOwnWrite(JsonNode object) {
+    return object
+        .at("/metadata/managedFields")
+        .valueStream()
+        .filter(ChangeMark::isTasuki)
+        .map(ChangeMark::time)
+        .max(Comparator.naturalOrder())
+        .orElse(Instant.EPOCH);
   }
 
-  private static boolean isKeyOf(String key, JsonNode item) {
-    if (key.startsWith("k:")) {
-      return parsed(key.substring(2))
-          .propertyStream()
-          .allMatch(part -> item.path(part.getKey()).equals(part.getValue()));
-    }
-    return key.startsWith("v:") && parsed(key.substring(2)).equals(item);
+  private static String manager(JsonNode entry) {
+    return ObjectDifferences.plain(entry.path("manager").asText(), 128);
   }
 
   private static boolean isTasuki(JsonNode entry) {
@@ -185,12 +192,7 @@ public final class ChangeMark {
         object.at("/metadata/uid").asText() + field + "=" + object.at(field), DIGITS);
   }
 
-  private static JsonNode parsed(String json) {
-    try {
-      return Json.mapper().readTree(json);
-    } catch (JsonProcessingException e) {
-      // Anybody can write an annotation; then nothing is known of a change.
-      return MissingNode.getInstance();
-    }
+  private static JsonNode markOf(JsonNode object) {
+    return FieldOwners.parsed(object.at("/metadata/annotations").path(ANNOTATION).asText());
   }
 }

@@ -50,7 +50,7 @@ record FreshPods(
     int most = 0;
     while (true) {
       WorkloadPods seen = read();
-      Optional<Text> reverted = Reverts.ofThisRun(seen.workload(), attempt);
+      Optional<Text> reverted = Reverts.ofThisRun(seen.workload(), attempt, client());
       if (reverted.isPresent()) {
         return reverted;
       }
@@ -103,7 +103,7 @@ record FreshPods(
         .orElseGet(() -> Text.of("fresh.none"));
   }
 
-  private KubernetesClient client() {
+  KubernetesClient client() {
     return clients.reading(attempt.call());
   }
 }

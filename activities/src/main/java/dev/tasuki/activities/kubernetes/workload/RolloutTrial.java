@@ -144,7 +144,8 @@ final class RolloutTrial {
       return;
     }
     Optional<Text> failure = failure(fresh, trial, START);
-    Optional<Text> reverted = Reverts.ofThisRun(fresh.workload().get(), fresh.attempt());
+    Optional<Text> reverted =
+        Reverts.ofThisRun(fresh.workload().get(), fresh.attempt(), fresh.client());
     if (reverted.isPresent()) {
       finish(fresh, Map.of());
       throw new RunbookException(

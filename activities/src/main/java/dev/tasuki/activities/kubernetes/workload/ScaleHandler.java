@@ -8,6 +8,7 @@ import dev.tasuki.activities.kubernetes.object.ObjectPlace;
 import dev.tasuki.activities.kubernetes.object.OneObject;
 import dev.tasuki.activities.kubernetes.object.Resumed;
 import dev.tasuki.activities.kubernetes.object.ServingPods;
+import dev.tasuki.activities.kubernetes.view.ChangeMark;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.Prepared;
@@ -32,7 +33,7 @@ public record ScaleHandler(KubernetesClients clients)
 
   @Override
   public ChangedFields changes(Input input) {
-    return ChangedFields.of(place(input), "/spec/replicas");
+    return ChangedFields.of(place(input), ChangeMark.REPLICAS);
   }
 
   @Override
@@ -45,15 +46,16 @@ public record ScaleHandler(KubernetesClients clients)
     String scaledBy = scaledBy(input, attempt);
     String uid = read.getMetadata().getUid();
     long now = replicas(read);
+    ScaleMark mark = new ScaleMark(workload, place(input), attempt);
     if (now == input.replicas()) {
       Optional<Long> before =
           Resumed.noted(attempt.call(), uid).map(noted -> Tree.number(noted, PREVIOUS));
       boolean ours = before.isPresent();
-      return Prepared.nothing(
+      Output output = output(ours, before.orElse(now), scaledBy, read, read);
+      return Prepared.inSteps(
               facts(read, scaledBy),
-              effects(Text.of("nothing", Text.of("replicas.already", now)), scaledBy),
-              output(ours, before.orElse(now), scaledBy, read, read),
-              ours)
+              () -> effects(Text.of("nothing", Text.of("replicas.already", now)), scaledBy),
+              () -> ours ? marked(output, input, mark) : new Outcome<>(output, false))
           .afterLoss(Resumed.facts(attempt.call(), Scale.UID, uid));
     }
     refuseOther(input, now);
@@ -62,15 +64,32 @@ public record ScaleHandler(KubernetesClients clients)
     if (input.replicas() < now) {
       effects.add(1, ServingPods.scaledDown(whole, now, input.replicas()));
     }
-    return Prepared.change(
+    return Prepared.awaited(
             facts(read, scaledBy),
             effects,
             () -> {
               attempt.progress(Map.of("uid", uid, PREVIOUS, now, "line", effect.english()));
               GenericKubernetesResource after = workload.merge(whole, patch(input), "scale");
               return output(true, now, scaledBy, read, after);
-            })
+            },
+            output -> marked(output, input, mark))
         .rehearsedBy(() -> workload.rehearseMerge(whole, patch(input), "scale"));
+  }
+
+  private Outcome<Output> marked(Output output, Input input, ScaleMark mark) {
+    Optional<String> version = mark.leave(output.uid(), output.previous(), input.replicas());
+    return new Outcome<>(atVersion(output, version.orElse(output.resourceVersion())), true);
+  }
+
+  @Override
+  public Output atVersion(Output output, String resourceVersion) {
+    return new Output(
+        output.changed(),
+        output.previous(),
+        output.scaledBy(),
+        output.uid(),
+        output.resourceVersionBefore(),
+        resourceVersion);
   }
 
   private static List<Text> effects(Text effect, String scaledBy) {

@@ -63,9 +63,10 @@ public record WorkloadHealthHandler(KubernetesClients clients, InstantSource clo
     boolean evictedAgain =
         recent.isPresent() && evictions.stream().filter(one -> one.at().isAfter(since)).count() > 1;
 
-    Optional<Text> reverted = Reverts.ofThisRun(pods.workload(), attempt);
+    Optional<Text> reverted = Reverts.ofThisRun(pods.workload(), attempt, client);
     List<Text> seen = new ArrayList<>();
     reverted.ifPresent(seen::add);
+    Reverts.autoscaled(pods.workload(), attempt, client).ifPresent(seen::add);
     seen.add(Text.of("health.available", progress.available(), progress.desired()));
     if (progress.updated() < progress.desired()) {
       seen.add(Text.of("health.updated", progress.updated()));
