@@ -124,6 +124,7 @@ final class Components {
             "--kubelet-preferred-address-types=InternalIP",
             "--audit-policy-file=" + folder.resolve("audit-policy.yaml"),
             "--audit-log-path=" + auditLog(),
+            "--audit-log-maxsize=100000", // In MB: it is never rotated under its reader.
             "--audit-log-mode=blocking"));
   }
 

@@ -31,6 +31,7 @@ public final class ControlPlane implements AutoCloseable {
       Pattern.compile("-----BEGIN CERTIFICATE-----.+?-----END CERTIFICATE-----\n?", Pattern.DOTALL);
 
   private final Components components;
+  private final AuditLog auditLog;
   private final List<ChildProcess> processes = new ArrayList<>();
   private final ApiAccess admin;
   private final ApiServer api;
@@ -38,6 +39,7 @@ public final class ControlPlane implements AutoCloseable {
   private ControlPlane(KubernetesPrograms programs, Path folder, boolean openContainers) {
     try {
       components = new Components(programs, folder, openContainers);
+      auditLog = new AuditLog(components.auditLog());
     } catch (IOException e) {
       throw new IllegalStateException("cannot write to " + folder, e);
     }
@@ -141,7 +143,7 @@ public final class ControlPlane implements AutoCloseable {
 
   /** What was changed so far, by anybody but the control plane itself, in its order. */
   public List<AuditEvent> changes() {
-    return AuditEvent.read(components.auditLog());
+    return auditLog.events();
   }
 
   /** What it consists of. */
