@@ -12,10 +12,8 @@ import dev.tasuki.catalogue.kubernetes.object.KubernetesObject;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.problem.CauseText;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -55,7 +53,7 @@ class HostileObjectsIT {
   }
 
   private static void refused(RunbookError error, String says, Runnable call) {
-    assertThatThrownBy(() -> untilAnswered(call))
+    assertThatThrownBy(call::run)
         .isInstanceOfSatisfying(
             RunbookException.class,
             thrown -> {
@@ -229,19 +227,5 @@ class HostileObjectsIT {
         PatchObject.CONTRACT,
         new PatchObject.Input(
             "ConfigMap", "", SHOP.namespace(), name, Map.of("data", data), "", ""));
-  }
-
-  /** A run repeats a read that has timed out, as one of many mebibytes may on a busy machine. */
-  private static void untilAnswered(Runnable call) {
-    while (true) {
-      try {
-        call.run();
-        return;
-      } catch (KubernetesClientException e) {
-        if (!CauseText.isTimeout(e)) {
-          throw e;
-        }
-      }
-    }
   }
 }

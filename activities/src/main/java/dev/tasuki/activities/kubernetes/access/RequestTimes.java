@@ -22,6 +22,9 @@ public final class RequestTimes {
           ".*/(?:api|apis/[^/]+)/[^/]+/(?:namespaces/[^/]+/[^/]+/[^/]+|(?!namespaces/)[^/]+/[^/]+"
               + "|namespaces/[^/]+)(?:/(?:scale|status))?");
 
+  /** The slowest pace at which an answer that keeps coming is still read to its end. */
+  private static final long BYTES_A_SECOND = 256 * 1024;
+
   private RequestTimes() {}
 
   /** Until the whole answer is there, at most. */
@@ -47,5 +50,10 @@ public final class RequestTimes {
   /** Of a read that has an end: the whole of it. */
   public static Duration read(URI uri) {
     return ONE.matcher(uri.getPath()).matches() ? ONE_OBJECT : MANY;
+  }
+
+  /** The same once so many bytes of the answer have come: a large one takes a busy machine long. */
+  public static Duration read(URI uri, long receivedBytes) {
+    return read(uri).plusSeconds(receivedBytes / BYTES_A_SECOND);
   }
 }

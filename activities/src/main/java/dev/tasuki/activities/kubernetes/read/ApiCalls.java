@@ -3,7 +3,6 @@ package dev.tasuki.activities.kubernetes.read;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.tasuki.activities.kubernetes.access.RequestTimes;
 import dev.tasuki.activities.kubernetes.view.ObjectDifferences;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -56,14 +55,18 @@ final class ApiCalls {
   /** The same in another media type. */
   static <T> T get(KubernetesClient client, String path, String accept, Reader<T> reader) {
     URI uri = uri(client, path);
-    Duration most = RequestTimes.read(uri);
+    AnswerProgress progress = new AnswerProgress(uri);
     CompletableFuture<HttpResponse<InputStream>> sent =
-        client.getHttpClient().sendAsync(request(client, uri, accept, most), InputStream.class);
+        client
+            .getHttpClient()
+            .sendAsync(request(client, uri, accept, progress.allowed()), InputStream.class);
     // On a thread of its own: a body that stops half-way would hold this one for ever.
     CompletableFuture<T> read =
-        sent.thenApplyAsync(response -> read(client, response, reader), Thread::startVirtualThread);
+        sent.thenApplyAsync(
+            response -> read(client, response, body -> reader.read(progress.counting(body))),
+            Thread::startVirtualThread);
     try {
-      return read.get(most.toMillis(), TimeUnit.MILLISECONDS);
+      return progress.await(read);
     } catch (ExecutionException e) {
       Throwable cause = e.getCause();
       throw KubernetesClientException.launderThrowable(
@@ -72,7 +75,8 @@ final class ApiCalls {
       giveUp(sent);
       throw KubernetesClientException.launderThrowable(
           new HttpTimeoutException(
-              "the API server's answer took longer than %d seconds".formatted(most.toSeconds())));
+              "the API server's answer took longer than %d seconds"
+                  .formatted(progress.allowed().toSeconds())));
     } catch (InterruptedException e) {
       giveUp(sent);
       Thread.currentThread().interrupt();

@@ -12,6 +12,7 @@ import dev.tasuki.activities.kubernetes.access.WorkersClient;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.problem.CauseText;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -40,11 +41,15 @@ final class ApiCallsIT {
   @BeforeEach
   void open() throws IOException {
     door = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+    client = clientOf(door);
+  }
+
+  private static KubernetesClient clientOf(ServerSocket server) {
     Config config =
         new ConfigBuilder(Config.empty())
-            .withMasterUrl("http://127.0.0.1:" + door.getLocalPort())
+            .withMasterUrl("http://127.0.0.1:" + server.getLocalPort())
             .build();
-    client = WorkersClient.of(config);
+    return WorkersClient.of(config);
   }
 
   @AfterEach
@@ -79,6 +84,10 @@ final class ApiCallsIT {
   }
 
   private Throwable thrown() {
+    return thrown(client);
+  }
+
+  private static Throwable thrown(KubernetesClient client) {
     return catchThrowable(
         () ->
             ApiCalls.get(
@@ -126,6 +135,26 @@ final class ApiCallsIT {
     answers(OK + "Content-Length: 100\r\n\r\n{\"a\":", false);
 
     assertThat(read(thrown())).containsInstanceOf(TargetFailure.Unanswered.class);
+  }
+
+  @Test
+  void aLargeAnswerMayTakeLongerThanOneThatDoesNotCome() throws IOException {
+    int size = 16 * 1024 * 1024;
+    answers(body("x".repeat(size)), false);
+
+    try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+        KubernetesClient unanswered = clientOf(silent)) {
+      Throwable meanwhile =
+          ApiCalls.get(
+              client,
+              "/api/v1/nodes/x",
+              body -> {
+                assertThat(body.readAllBytes()).hasSize(size);
+                return thrown(unanswered);
+              });
+
+      assertThat(CauseText.isTimeout(meanwhile)).as("%s", meanwhile).isTrue();
+    }
   }
 
   @Test
