@@ -35,6 +35,7 @@ final class AlertRuleIT {
      - name: shop
        rules:
          - { alert: Slow, expr: 'max by (namespace, pod) (seconds) > 0.5' }
+         - { alert: Mesh, expr: 'mesh_errors > 5' }
    """;
 
   private static Instant before;
@@ -59,6 +60,10 @@ final class AlertRuleIT {
             sample("shop", "well-a", 0.1, before),
             sample("shop", "well-a", 0.1, after),
             sample("other", "fixed-a", 3, after),
+            meshSample("shop", "api", 20, before),
+            meshSample("shop", "api", 1, after),
+            meshSample("shop", "cart", 30, after),
+            meshSample("other", "api", 40, after),
             "# EOF\n");
     String data = folder.resolve("data").toString();
     assertThat(
@@ -92,6 +97,11 @@ final class AlertRuleIT {
         .formatted(namespace, pod, value, at.getEpochSecond());
   }
 
+  private static String meshSample(String namespace, String service, double value, Instant at) {
+    return "mesh_errors{destination_service_namespace=\"%s\",destination_service_name=\"%s\"} %s %d\n"
+        .formatted(namespace, service, value, at.getEpochSecond());
+  }
+
   @ParameterizedTest
   @CsvSource({
     "Slow, Deployment/fixed, gone 2 0.1",
@@ -99,6 +109,8 @@ final class AlertRuleIT {
     "Slow, '', remains 2 1.5",
     "Slow, Deployment/silent, unknown",
     "Slow, Deployment/well, unknown",
+    "Mesh, Service/api, gone 20 1",
+    "Mesh, '', remains 20 30",
     "Other, Deployment/fixed, unknown"
   })
   void anExpressionCountsAsFalseOnlyIfItHeldForTheObjectAndStillHasData(

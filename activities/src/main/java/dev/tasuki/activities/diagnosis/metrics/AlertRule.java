@@ -38,6 +38,7 @@ public record AlertRule(
           "namespace",
           "exported_namespace",
           "destination_workload_namespace",
+          "destination_service_namespace",
           "k8s_namespace_name");
   private static final List<String> OBJECT_LABELS =
       List.of(
@@ -47,6 +48,7 @@ public record AlertRule(
           "daemonset",
           "workload",
           "destination_workload",
+          "destination_service_name",
           "service",
           "exported_service",
           "ingress",
