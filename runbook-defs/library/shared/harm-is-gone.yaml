@@ -7,6 +7,8 @@ parameters:
   namespace: { type: name, description: Its namespace }
   workload: { type: string, description: Kind and name of what failed; empty for the whole namespace }
   steady: { type: duration, default: 5m, min: 5s, max: 1h, description: "Under 1m, it waits for one minute instead of 15" }
+  ignore: { type: list, of: string, default: [], max: 3,
+            description: "The measures that say nothing about this harm, of alert, errors, latency and diagnosis" }
 steps:
   - id: measure
     title: Compare the harm before and after the change
@@ -14,8 +16,11 @@ steps:
     action: kubernetes.recovery
     with:                                 # whoever executes what an alert has proposed is offered its name as the reason
       { namespace: "${params.namespace}", of: "${params.workload}", since: "${run.started}",
-        alert: '${run.reason.matches("^[-_.:A-Za-z0-9]{1,200}$") ? run.reason : ""}' }
-    until: result.gone
+        alert: '${!("alert" in params.ignore) && run.reason.matches("^[-_.:A-Za-z0-9]{1,200}$") ? run.reason : ""}' }
+    until: result.gone && !(result.by in params.ignore)
+    give-up:                              # while any measure shows harm, one that counts may still follow
+      when: result.by in params.ignore && !result.remains
+      message: Nothing that can be measured shows this harm.
     status: ${result.summary.en}
     every: '${params.steady < duration("1m") ? duration("5s") : duration("30s")}'
     stable: '${params.steady < duration("1m") ? duration("5s") : duration("1m")}'
@@ -24,10 +29,11 @@ steps:
     on-failure: continue
   - set:
       summary: >-
-        translated(steps.measure.summary.optMap(s, s.en).orValue(run.mode == "execute"
-        ? "The harm could not be measured. Check it yourself." : "The harm is measured only after a real change."))
+        translated(run.mode != "execute" ? "The harm is measured only after a real change."
+        : steps.measure.optMap(m, m.by in params.ignore && !m.remains).orValue(true)
+        ? "The harm could not be measured. Check it yourself." : steps.measure.summary.value().en)
   - id: remains
-    when: steps.measure.remains.orValue(false)
+    when: steps.measure.remains.orValue(false) && !(steps.measure.by.orValue("") in params.ignore)
     finish: { outcome: handed-over, message: "The change did not remove the harm, and stays in place. ${vars.summary.en}" }
 outputs:
   gone: state.measure == "done"           # a last good answer that has not lasted is not enough

@@ -11,6 +11,7 @@ parameters.application: Application 名
 parameters.namespace: Application の Namespace
 parameters.prune: Git にないものも削除する
 parameters.patience: これより長い同期は止まっているとみなす
+parameters.steady: 1m 未満なら、障害の解消を待つ時間は 15 分ではなく 1 分
 limits.maxPruned: 1 回の同期で削除するオブジェクト数の上限
 well.message: ${params.application} は同期済みか、同期の開始から ${params.patience} 未満です。
 byHand.message: '${params.application} は再同期しても解決しません。Argo CD のメッセージ: ${listed(vars.app.errors + [vars.app.says], "なし")}。リポジトリとクラスターの認証情報、マニフェストを確認してください。変更不可のフィールドはオブジェクトの再作成が必要です。'
@@ -29,6 +30,9 @@ stop.undo: 次の同期が代わりになります。
 sync.title: Application を同期
 sync.undo: 戻すには release-rollback を使います。
 healthy.title: 比較できること、同期後は Healthy であることを確認
-mended.message: '${params.application} は ${steps.healthy.sync} です。${steps.healthy.sync == "OutOfSync" ? "必要に応じて prune=true を付けて再実行してください。" : ""}'
+mended.message: >-
+  ${params.application} は ${vars.app.sync} から ${steps.healthy.sync} になりました。${steps.harm.summary.optMap(s, s.ja).orValue(
+  steps.healthy.sync == "OutOfSync" ? "必要に応じて prune=true を付けて再実行してください。" : vars.repoDown ? "Argo CD は再び比較できます。"
+  : "デプロイ先がこのクラスターの Namespace ではないため、ワークロードは手動で確認してください。")}
 stopped.status: '同期のフェーズ: ${listed(string(result.phase), "なし")}'
 healthy.status: 同期状態 ${result.sync}、ヘルス ${result.health}

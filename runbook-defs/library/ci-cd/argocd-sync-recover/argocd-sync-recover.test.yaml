@@ -3,6 +3,7 @@ given:
   target: { name: prod-a }
   params: { application: shop }
   answers:
+    kubernetes.recovery: { gone: true, by: errors, summary: { en: The error rate has gone from 40 % to 0 %. } }
     app:
       status:
         sync: { status: OutOfSync, revision: 9be41aa }
@@ -11,7 +12,9 @@ given:
                     { kind: Job, name: migrate, hook: true, requiresPruning: true }]
     before: {}
     stopped: { status: { operationState: { phase: Failed } } }
-    healthy: { status: { sync: { status: Synced }, health: { status: Healthy } } }
+    healthy:
+      spec: { destination: { server: "https://kubernetes.default.svc", namespace: shop } }
+      status: { sync: { status: Synced }, health: { status: Healthy } }
 cases:
   - name: diagnose names what a sync would overwrite
     mode: diagnose
@@ -55,3 +58,30 @@ cases:
   - name: an alert names the Application
     alert: { name: ArgoCdAppSyncFailed, labels: { cluster: prod-a, name: shop } }
     expect: { starts: { params: { application: shop } } }
+  - name: a sync is verified in the namespace that it deploys to, and not by an alert about all Applications
+    reason: ArgoCdAppOutOfSync
+    responders: [{ at: mend, by: hanako, approve: true }]
+    expect: { outcome: done, verified: true, message: "was OutOfSync, and is Synced. The error rate has gone",
+              inputs: { harm/measure: { namespace: shop, alert: "" } } }
+  - name: a sync after which the harm remains is handed over
+    answers: { kubernetes.recovery: { remains: true, by: errors } }
+    responders: [{ at: mend, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm, undone: [] }
+  - name: a sync whose effect cannot be measured is not verified
+    answers: { kubernetes.recovery: { error: denied } }
+    responders: [{ at: mend, by: hanako, approve: true }]
+    expect: { outcome: done, verified: false, message: could not be measured }
+  - name: a sync to another cluster is not verified by a namespace of this one
+    answers:
+      healthy: { spec: { destination: { name: prod-b, namespace: shop } }, status: { sync: { status: Synced }, health: { status: Healthy } } }
+    responders: [{ at: mend, by: hanako, approve: true }]
+    expect: { outcome: done, verified: false, states: { harm: skipped }, message: check its workloads yourself }
+  - name: a sync that leaves a difference is not verified
+    answers:
+      healthy: { spec: { destination: { name: in-cluster, namespace: shop } }, status: { sync: { status: OutOfSync }, health: { status: Healthy } } }
+    responders: [{ at: mend, by: hanako, approve: true }]
+    expect: { outcome: done, verified: false, message: prune=true }
+  - name: a restart of the repo server is verified by a comparison that succeeds
+    answers: { app: { status: { conditions: [{ type: ComparisonError, message: "rpc error: code = Unavailable" }] } } }
+    responders: [{ at: repo, by: hanako, approve: true }]
+    expect: { outcome: done, verified: true, ran: [repo], message: "was Unknown, and is Synced." }

@@ -25,6 +25,7 @@ parameters:
   namespace: { type: name, default: argocd, description: Namespace of the Application }
   prune: { type: bool, default: false, description: Also delete resources that are no longer in Git }
   patience: { type: duration, default: 15m, min: 1m, max: 1d, description: A sync that runs longer than this counts as hung }
+  steady: { type: duration, default: 5m, min: 5s, max: 1h, description: "Under 1m, it waits one minute instead of 15 for the harm to end" }
 limits:
   maxPruned: { type: int, default: 10, min: 0, max: 50, description: The most objects that one sync prunes }
 triggers:
@@ -136,11 +137,23 @@ verify:
     keep:
       sync: result.?status.?sync.?status.orValue("Unknown")
       health: result.?status.?health.?status.orValue("Unknown")
+      namespace: string(result.?spec.?destination.?namespace.orValue(""))
+      here: >-
+        result.?spec.?destination.?server.orValue("").startsWith("https://kubernetes.default.svc")
+        || result.?spec.?destination.?name.orValue("") == "in-cluster"
     until: result.sync != "Unknown" && (vars.repoDown || result.health in ["Healthy", "Suspended"])
     status: sync status ${result.sync}, health ${result.health}
     every: 10s
     within: 15m
+  - id: harm                              # the alert's expression is also true for other Applications; this one's state was just read
+    when: '!vars.repoDown && steps.healthy.sync == "Synced" && steps.healthy.here && steps.healthy.namespace != ""'
+    run: harm-is-gone
+    with: { namespace: "${steps.healthy.namespace}", workload: "", steady: "${params.steady}", ignore: [alert] }
   - id: mended
     finish:
-      outcome: done
-      message: '${params.application} is ${steps.healthy.sync}.${steps.healthy.sync == "OutOfSync" ? " Start again, perhaps with prune=true." : ""}'
+      outcome: done                       # a restart of the repo server changes no workload of the Application
+      verified: '${vars.repoDown ? steps.healthy.sync == "Synced" : steps.harm.gone.orValue(false)}'
+      message: >-
+        ${params.application} was ${vars.app.sync}, and is ${steps.healthy.sync}. ${steps.harm.summary.optMap(s, s.en).orValue(
+        steps.healthy.sync == "OutOfSync" ? "Start again, perhaps with prune=true." : vars.repoDown ? "Argo CD can compare it again."
+        : "It names no namespace of this cluster, so check its workloads yourself.")}

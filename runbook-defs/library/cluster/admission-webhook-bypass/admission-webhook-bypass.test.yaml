@@ -27,7 +27,7 @@ cases:
     expect: { outcome: done, ran: [], message: "check.example.com refuses requests: no endpoints. It would restart its Deployment (hook;" }
   - name: without bypass no webhook is changed
     responders: [{ at: restartOnly, by: hanako, approve: true }]
-    expect: { outcome: done, ran: [restartOnly], finally: [] }
+    expect: { outcome: done, verified: false, ran: [restartOnly], finally: [] }
   - name: a bypass ends by itself
     params: { bypass: true }
     more-responders: [{ at: work, silent: true }]

@@ -138,6 +138,7 @@ verify:
   - id: mended
     finish:
       outcome: done
+      verified: false
       message: >-
         ${vars.hook.name} is enforced. Whether it answers was NOT tested: try what it had refused. After a bypass, review what was created
         since ${run.started}.

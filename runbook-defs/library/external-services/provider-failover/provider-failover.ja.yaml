@@ -37,5 +37,5 @@ restartBack.title: 元の値で Pod を再起動
 restart.title: Pod を再起動
 restart.undo: キーを戻した後にもう一度再起動します。
 switched.message: >-
-  ${params.deployment} を ${params.to} に切り替えました。実際のリクエストは未確認です。1 件送って確認し、両プロバイダーの記録を照合してください。
+  ${params.deployment} を ${params.to} に切り替えました。${steps.harm.summary.ja}両プロバイダーの記録を照合してください。
   戻すには to=${steps.before.value} と permanent=true を指定して再実行します。

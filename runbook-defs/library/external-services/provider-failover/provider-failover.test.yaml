@@ -4,6 +4,7 @@ given:
     { namespace: shop, deployment: pay, configMap: pay, key: PROVIDER, to: beta, steady: 5s,
       toUrl: "https://beta.example.com/health", fromUrl: "https://alpha.example.com/health" }
   answers:
+    kubernetes.recovery: { gone: true, by: errors, summary: { en: The error rate has gone from 40 % to 0 %. } }
     kubernetes.workload: { desired: 2, available: 2, done: true }
     ready: { done: true, available: 2 }
     template: { spec: { template: { spec: { containers: [{ envFrom: [{ configMapRef: { name: pay } }] }] } } } }
@@ -47,3 +48,14 @@ cases:
     params: { permanent: true }
     responders: [{ at: switch, by: hanako, approve: true }]
     expect: { outcome: done, states: { track: skipped } }
+  - name: a switch after which the harm is gone is verified
+    responders: [{ at: switch, by: hanako, approve: true }]
+    expect: { outcome: done, verified: true, message: from 40 % to 0 % }
+  - name: a switch after which the harm remains is handed over
+    answers: { kubernetes.recovery: { remains: true, by: errors } }
+    responders: [{ at: switch, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm, undone: [] }
+  - name: a switch is not verified by a diagnosis that cannot see the harm
+    answers: { kubernetes.recovery: { gone: true, by: diagnosis } }
+    responders: [{ at: switch, by: hanako, approve: true }]
+    expect: { outcome: done, verified: false, message: could not be measured }

@@ -118,9 +118,13 @@ verify:
   - id: healthy
     run: workload-healthy
     with: { namespace: "${params.namespace}", workload: "Deployment/${params.deployment}", steady: "${params.steady}" }
+  - id: harm                              # pods stay healthy while their provider refuses them
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "Deployment/${params.deployment}", steady: "${params.steady}", ignore: [diagnosis] }
   - id: switched
     finish:
       outcome: done
+      verified: ${steps.harm.gone}
       message: >-
-        ${params.deployment} uses ${params.to}. No real request was tested: send one, and compare the records of both
+        ${params.deployment} uses ${params.to}. ${steps.harm.summary.en} Compare the records of both
         providers. To go back, start this again with to=${steps.before.value} and permanent=true.

@@ -22,7 +22,8 @@ grow.title: CoreDNS を ${vars.wanted} 個に増やす
 shrink.title: CoreDNS のレプリカ数を戻す（0 にはしない）
 restart.title: CoreDNS を再起動
 restart.undo: 再起動は取り消せません。
-mended.message: 'CoreDNS の Pod は正常です。${steps.answers.checked ? "失敗する応答は 1 % 未満です" : "エラー率は未確認です"}。名前解決はテストしていないため、Pod から試してください。'
+mended.message: >-
+  CoreDNS の Pod は正常です。${steps.answers.checked ? "失敗または遅延する応答は 1 % 未満です" : "エラー率は未確認です"}（変更前: ${listed(steps.dns.percent, "未測定")}）。名前解決はテストしていないため、Pod から試してください。
 fleet.title: ノードが CoreDNS の Deployment を使っているか確認
 autoMode.message: >-
   EKS Auto Mode では CoreDNS が各ノード上で動くため、修復できる Deployment はありません。

@@ -32,7 +32,14 @@ cases:
     responders: []
     expect: { outcome: failed, message: connection refused }
   - name: what nothing explains is restarted
-    expect: { outcome: done, ran: [restart] }
+    expect: { outcome: done, verified: true, ran: [restart], message: "Before the change: 12 %" }
+  - name: answers that still fail hold the run
+    answers: { low: { found: true, value: 12.5 } }
+    more-responders: [{ at: answers/low, by: taro, choose: abort, reason: they still fail }]
+    expect: { outcome: aborted, ran: [restart] }
+  - name: healthy pods without an error rate are not verified
+    answers: { first: {} }
+    expect: { outcome: done, verified: false, message: NOT checked }
   - name: an undo reverts Corefile and replicas
     params: { busy: true, corefile: new }
     answers: { ready: { error: denied } }

@@ -140,6 +140,7 @@ verify:
   - id: mended
     finish:
       outcome: done
+      verified: ${steps.answers.checked}  # answers that fail or are slow are the harm
       message: >-
-        The pods of CoreDNS are healthy, ${steps.answers.checked ? "and under 1 % of answers fail" : "but its error rate was NOT checked"}.
-        No lookup was tested: try one from a pod.
+        The pods of CoreDNS are healthy, ${steps.answers.checked ? "and under 1 % of answers fail or are slow" : "but its error rate was NOT checked"}.
+        Before the change: ${listed(steps.dns.percent, "not measured")}. No lookup was tested: try one from a pod.

@@ -4,7 +4,7 @@ summary: >-
   Kubernetes はポリシーの履歴を持ちません。saved に Git やバックアップの spec を渡すと、指定したポリシーをその内容に戻します。
   delete を指定すると、指定したポリシーを削除します。どちらもなければ、原因の候補（直近 2 時間で最新のポリシー）を示すだけです。
   どちらの変更も承認が必要で、切り戻すと元の状態に戻ります。
-  隔離用のポリシーと Argo CD・Flux が元に戻すものは変更しません。実際の通信は確認しません。
+  隔離用のポリシーと Argo CD・Flux が元に戻すものは変更しません。リクエストの送信によるテストは行いません。
 symptoms.1: 変更後に Pod 間で通信できない
 symptoms.2: 全拒否のポリシーが追加された
 symptoms.3: NetworkPolicy が削除・編集された
@@ -43,5 +43,5 @@ setBack.title: ポリシーを実行前の spec に戻す
 takeOut.title: 復元したポリシーを削除
 stays.title: 元に戻されないことを確認
 restored.message: >-
-  ${vars.name} を${params.delete ? "削除しました" : " saved の内容に戻しました"}。実際の通信は未確認です。通信を確認し、ポリシーの管理元も修正してください。
+  ${vars.name} を${params.delete ? "削除しました" : " saved の内容に戻しました"}。${steps.harm.summary.ja}ポリシーの管理元も修正してください。
 stays.status: '${result.version == steps.put.resourceVersion.orValue("") ? "この実行が設定した状態のままです" : "この実行の後に変更されています"}'

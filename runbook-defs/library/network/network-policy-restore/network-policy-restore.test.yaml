@@ -2,6 +2,7 @@ test: network-policy-restore
 given:
   params: { namespace: shop, steady: 5s }
   answers:
+    kubernetes.recovery: { gone: true, by: errors, summary: { en: The error rate has gone from 40 % to 0 %. } }
     control: {}
     all:
       items:
@@ -73,3 +74,17 @@ cases:
     answers: { all: { items: [{ metadata: { name: api, creationTimestamp: "2025-06-01T00:00:00Z" } }] },
                control: { reverts: true, where: { en: "The manifest is in shop.git." } } }
     expect: { outcome: handed-over, message: shop.git, ran: [] }
+  - name: a deletion after which the harm is gone is verified
+    params: { policy: deny-all, delete: true }
+    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    expect: { outcome: done, verified: true, message: from 40 % to 0 % }
+  - name: a deletion after which the harm remains is handed over
+    answers: { kubernetes.recovery: { remains: true, by: errors } }
+    params: { policy: deny-all, delete: true }
+    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm, undone: [] }
+  - name: a deletion is not verified by a diagnosis that cannot see the harm
+    answers: { kubernetes.recovery: { gone: true, by: diagnosis } }
+    params: { policy: deny-all, delete: true }
+    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    expect: { outcome: done, verified: false, message: could not be measured }

@@ -6,7 +6,7 @@ summary: >-
   Kubernetes keeps no history of policies. With "saved" (the spec from your Git repository or backup), it sets the named
   policy to that spec. With "delete" it deletes the named policy. With neither it only reports the suspect: the policy
   that was created or edited last, within two hours. Both changes need approval, and an undo restores the previous state. It does not touch
-  quarantines, or policies that Argo CD or Flux would revert. It does not test the traffic itself.
+  quarantines, or policies that Argo CD or Flux would revert. It sends no request itself.
 symptoms: [pods cannot reach each other after a change, new default-deny policy, NetworkPolicy was deleted or edited]
 target: cluster
 max-duration: 45m
@@ -136,9 +136,12 @@ verify:
     every: 5s
     stable: ${params.steady}
     within: ${params.steady + duration("2m")}
+  - id: harm                              # pods whose packets are dropped may look healthy to a diagnosis
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "", steady: "${params.steady}", ignore: [diagnosis] }
   - id: restored
     finish:
       outcome: done
+      verified: ${steps.harm.gone}
       message: >-
-        ${vars.name} is ${params.delete ? "deleted" : "as saved"}. The traffic was NOT tested; test it, and fix the policy's
-        source.
+        ${vars.name} is ${params.delete ? "deleted" : "as saved"}. ${steps.harm.summary.en} Fix the policy's source too.

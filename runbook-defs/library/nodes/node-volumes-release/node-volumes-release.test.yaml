@@ -15,7 +15,7 @@ cases:
     responders: []
     expect: { outcome: done, message: i-1 of n1 is stopped, ran: [] }
   - name: a stopped node is marked out of service
-    expect: { outcome: done, ran: [taint], states: { track: done } }
+    expect: { outcome: done, verified: false, ran: [taint], states: { track: done } }
   - name: an instance that EC2 does not show is not taken for stopped
     answers: { power: {} }
     responders: []

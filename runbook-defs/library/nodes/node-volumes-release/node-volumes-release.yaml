@@ -78,6 +78,7 @@ verify:
   - id: verified
     finish:
       outcome: done
+      verified: false
       message: >-
         No volume is attached to ${params.node}. Whether its pods have started elsewhere was NOT checked. Remove the taint before the
         machine is used again.

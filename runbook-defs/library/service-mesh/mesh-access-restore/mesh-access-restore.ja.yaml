@@ -23,5 +23,4 @@ finding.message: >-
 chosen.message: 何も変更していません。object と saved を指定してください。
 before.evidence: 変更前の Namespace のポリシー
 mended.message: >-
-  ${params.object} を saved の内容に戻しました。
-  実際の通信は未確認です。リクエストを送るか Kiali のグラフで確認し、管理元も修正してください。
+  ${params.object} を saved の内容に戻しました。${steps.harm.summary.ja}管理元も修正してください。

@@ -2,6 +2,7 @@ test: mesh-access-restore
 given:
   params: { namespace: shop, object: AuthorizationPolicy/api, saved: '{"rules": [{}]}' }
   answers:
+    kubernetes.recovery: { gone: true, by: errors, summary: { en: The error rate has gone from 40 % to 0 %. } }
     control: {}
     policies:
       items:
@@ -68,3 +69,22 @@ cases:
     answers: { mesh-access-differs/latest/policy: [{ items: [{ spec: {} }] }, { items: [{ spec: { rules: [{}] } }] }] }
     responders: [{ at: restore/put, by: hanako, approve: true }, { at: restore/put, by: taro, approve: true }]
     expect: { outcome: no-action, ran: [] }
+  - name: a restored policy after which the harm is gone is verified
+    responders: [{ at: restore/put, by: hanako, approve: true }, { at: restore/put, by: taro, approve: true }]
+    expect: { outcome: done, verified: true, message: from 40 % to 0 % }
+  - name: a restored policy after which the harm remains is handed over
+    answers: { kubernetes.recovery: { remains: true, by: errors } }
+    responders: [{ at: restore/put, by: hanako, approve: true }, { at: restore/put, by: taro, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm, undone: [] }
+  - name: a restored policy is not verified by a diagnosis that cannot see the harm
+    answers: { kubernetes.recovery: { gone: true, by: diagnosis } }
+    responders: [{ at: restore/put, by: hanako, approve: true }, { at: restore/put, by: taro, approve: true }]
+    expect: { outcome: done, verified: false, message: could not be measured }
+  - name: another workload of the namespace that is down does not count as the harm
+    answers: { kubernetes.recovery: { remains: true, by: diagnosis, summary: { en: Deployment/report has no pod. } } }
+    responders: [{ at: restore/put, by: hanako, approve: true }, { at: restore/put, by: taro, approve: true }]
+    expect: { outcome: done, verified: false, message: Deployment/report has no pod }
+  - name: failed requests that logs still show are waited out
+    answers: { kubernetes.recovery: [{ remains: true, by: errors }, { remains: true, by: diagnosis }, { gone: true, by: errors }] }
+    responders: [{ at: restore/put, by: hanako, approve: true }, { at: restore/put, by: taro, approve: true }]
+    expect: { outcome: done, verified: true }

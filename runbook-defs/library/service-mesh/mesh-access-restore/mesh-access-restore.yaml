@@ -63,9 +63,11 @@ act:
     with: { namespace: "${params.namespace}", object: "${params.object}", saved: "${params.saved}" }
 
 verify:
+  - id: harm                              # a diagnosis does not see what a proxy refuses
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "", ignore: [diagnosis] }
   - id: mended
     finish:
       outcome: done
-      message: >-
-        ${params.object} is as saved. The traffic was NOT tested: send a request, or check the graph in Kiali. Fix the
-        object's source too.
+      verified: ${steps.harm.gone}
+      message: ${params.object} is as saved. ${steps.harm.summary.en} Fix the object's source too.

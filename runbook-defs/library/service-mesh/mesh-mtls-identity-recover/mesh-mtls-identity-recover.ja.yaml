@@ -19,5 +19,6 @@ conflicts.gate: ${steps.it.conflicts.join(", ")} で呼び出し元に mTLS を�
 mutual.title: ${rule} を ISTIO_MUTUAL に設定
 plain.title: ${rule} を DISABLE に戻す
 stays.title: ルールが元に戻されないことを確認
-mended.message: ${params.namespace} は mTLS 必須で、矛盾するルールはありません。通信はテストしていません。リクエストを試し、修正したルールを Git に反映してください。
+mended.message: >-
+  ${params.namespace} は mTLS 必須で、矛盾するルールはありません。${steps.harm.summary.ja}修正したルールを Git に反映してください。
 stays.status: '${result.plain ? "TLS を無効にするルールが再びあります" : "TLS を無効にするルールはありません"}'

@@ -3,6 +3,7 @@ given:
   target: { name: prod-a }
   params: { namespace: shop }
   answers:
+    kubernetes.recovery: { gone: true, by: errors, summary: { en: The error rate has gone from 40 % to 0 %. } }
     control: {}
     policies: { items: [{ metadata: { namespace: istio-system, name: default }, spec: { mtls: { mode: STRICT } } }] }
     rules:
@@ -62,3 +63,14 @@ cases:
       policies: { items: [{ metadata: { namespace: shop, name: own }, spec: { mtls: { mode: STRICT } } }] }
       policyStays/control: { reverts: true, where: { en: "The manifest is in platform.git." } }
     expect: { outcome: handed-over, message: PeerAuthentication/own, ran: [] }
+  - name: a corrected rule after which the harm is gone is verified
+    responders: [{ at: conflicts, by: hanako, approve: true }, { at: conflicts, by: taro, approve: true }]
+    expect: { outcome: done, verified: true, message: from 40 % to 0 % }
+  - name: a corrected rule after which the harm remains is handed over
+    answers: { kubernetes.recovery: { remains: true, by: errors } }
+    responders: [{ at: conflicts, by: hanako, approve: true }, { at: conflicts, by: taro, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm, undone: [] }
+  - name: a corrected rule is not verified by a diagnosis that cannot see the harm
+    answers: { kubernetes.recovery: { gone: true, by: diagnosis } }
+    responders: [{ at: conflicts, by: hanako, approve: true }, { at: conflicts, by: taro, approve: true }]
+    expect: { outcome: done, verified: false, message: could not be measured }

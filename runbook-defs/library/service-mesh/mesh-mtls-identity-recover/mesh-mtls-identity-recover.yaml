@@ -117,9 +117,14 @@ act:
     when: vars.relax
     run: mtls-relax
     with: { namespace: "${params.namespace}", policy: "${steps.it.policy}", mode: "${steps.it.mode}", period: "${params.relaxFor.value()}" }
+
+verify:
+  - id: harm                              # a diagnosis does not see handshakes that fail
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "", ignore: [diagnosis] }
   - id: mended
     finish:
       outcome: done
+      verified: ${steps.harm.gone}
       message: >-
-        ${params.namespace} requires mTLS, and no rule of it contradicts that. The traffic was NOT tested: try a request, and commit
-        corrected rules to Git.
+        ${params.namespace} requires mTLS, and no rule of it contradicts that. ${steps.harm.summary.en} Commit corrected rules to Git.

@@ -18,7 +18,8 @@ mark.undo: 最後に必ず適用を再開します。
 work.text: ${params.name} を ${params.period} の間停止しています。管理元で修正または削除してください。回答すると、その時点で一時停止を終了します。
 unmark.title: ポリシーの適用を再開
 late.message: 回答がないまま ${params.name} の一時停止が終わりました。未修正なら、リクエストは再び失敗します。
-over.message: ${params.name} の一時停止は終わりました。リクエストは未確認です。エラーの有無を確認してください。
+over.message: >-
+  ${params.name} の一時停止は終わりました。${steps.harm.summary.ja}
 marked.status: '${result.there ? "ポリシーはドライランになっています" : "ポリシーにドライランの指定がありません"}'
 was.title: ポリシーを確認
 marked.title: ポリシーがドライランになったことを確認

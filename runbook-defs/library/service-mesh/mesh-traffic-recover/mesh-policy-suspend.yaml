@@ -76,5 +76,8 @@ steps:
     finish:
       outcome: handed-over
       message: Nobody answered, and the suspension of ${params.name} is over. Unless it was fixed, requests fail again.
+  - id: harm                              # a diagnosis does not see what a proxy refuses
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "", ignore: [diagnosis] }
   - id: over
-    finish: { outcome: done, message: "The suspension of ${params.name} is over. The requests were NOT checked: review their errors." }
+    finish: { outcome: done, verified: "${steps.harm.gone}", message: "The suspension of ${params.name} is over. ${steps.harm.summary.en}" }

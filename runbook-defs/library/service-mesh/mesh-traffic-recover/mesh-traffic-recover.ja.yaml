@@ -40,16 +40,20 @@ move.gate: ${vars.from} の全トラフィックを ${vars.to} に移します�
 pause.title: Argo CD の自動同期を停止
 errors.title: Istio のエラーの解消を確認（Prometheus にある場合）
 unchecked.message: >-
-  変更は完了しましたが、エラー率は未確認です。手作業で確認してください。${params.restart == ""
+  変更は完了しました。${steps.errors.checked ? "エラー率は低い状態ですが、変更前に高かったことは確認できていません" : "エラー率は未確認です"}。${steps.harm.summary.ja}${params.restart == ""
   ? "新しい重みを Git に反映してください。一時停止した自動同期はその後に再開されます。" : ""}
-moved.message: トラフィックを移しました。新しい重みを Git に反映してください。一時停止した自動同期はその後に再開されます。
+moved.message: >-
+  トラフィックを移しました。${steps.harm.gone ? steps.harm.summary.ja : vars.effect.ja}新しい重みを Git に反映してください。一時停止した自動同期はその後に再開されます。
 move.title: トラフィックを移行
-restarted.message: ${params.restart} を再起動し、${params.service} のエラー率は ${limits.errorPercent} % 未満です。ルートは変更していません。
+restarted.message: >-
+  ${params.restart} を再起動しました。${steps.harm.gone ? steps.harm.summary.ja : vars.effect.ja}ルートは変更していません。
 control.title: メッシュのコントロールプレーンを確認
 policy.title: AuthorizationPolicy を一時停止
 proxies.title: Deployment を再起動
 sealed.title: 重みを証跡として保全
 traffic.title: 重みを変更
+earlier.title: 変更前のエラー率を確認
 words:
   "{0} has weight {1} and {2} Ready pods": "{0} は重み {1}・Ready {2} 個"
   "; ": 、
+  "The error rate was {0} %, and has stayed under {1} %.": "エラー率は {0} % でしたが、現在は {1} % 未満で安定しています。"

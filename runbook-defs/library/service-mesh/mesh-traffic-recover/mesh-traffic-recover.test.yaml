@@ -3,6 +3,8 @@ given:
   target: { name: prod-a, region: ap-northeast-1 }
   params: { namespace: shop, service: api, hold: 5s, steady: 5s }
   answers:
+    earlier: { found: true, value: 0.2 }
+    kubernetes.recovery: { gone: true, by: diagnosis }
     plane: { items: [{ replicas: 2, availableReplicas: 2 }] }
     mesh.route:
       { routes: [VirtualService/api], destinations: [{ name: api/v1, weight: 80, ready: 3 },
@@ -32,7 +34,8 @@ cases:
       - { at: move, by: taro, approve: true }
     expect:
       outcome: done
-      message: The traffic is moved
+      verified: true
+      message: "The traffic is moved. The error rate was 20"
       ran: [traffic/each.0/shift]
       inputs: { traffic/each.0/shift: { from: api/v2, to: api/v1, percent: 100 } }
 
@@ -48,6 +51,7 @@ cases:
       - { at: move, by: taro, approve: true }
     expect:
       outcome: done
+      verified: false
       message: NOT checked
       ran: [traffic/each.0/shift, traffic/each.1/shift, traffic/each.2/shift]
       inputs: { traffic/each.0/shift: { percent: 10 }, traffic/each.2/shift: { percent: 100 } }
@@ -127,7 +131,7 @@ cases:
       events: {}
     responders:
       - { at: proxies/restart, by: hanako, approve: true }
-    expect: { outcome: done, ran: [proxies/restart], message: web is restarted }
+    expect: { outcome: done, verified: true, ran: [proxies/restart], message: web is restarted }
 
   - name: a restart that stops all pods is refused
     params: { restart: web }
@@ -198,9 +202,46 @@ cases:
       - { at: policy/window, by: hanako, approve: true }
       - { at: policy/window, by: taro, approve: true }
       - { at: policy/work, by: jiro, answer: {} }
-    expect: { outcome: done, ran: [policy/mark], finally: [policy/left] }
+    expect: { outcome: done, verified: false, ran: [policy/mark], finally: [policy/left] }
 
   - name: someone else's dry run is not ended
     params: { suspend: no-batch }
     answers: { was: { metadata: { annotations: { istio.io/dry-run: "true" } } } }
     expect: { outcome: refused, message: istio.io/dry-run already, ran: [] }
+
+  - name: an error rate that was low before proves nothing
+    answers: { earlier: { found: true, value: 0 } }
+    responders: [{ at: move, by: hanako, approve: true }, { at: move, by: taro, approve: true }]
+    expect: { outcome: done, verified: false, message: was not seen high before }
+
+  - name: a move for an alert about latency is verified by that alert
+    reason: IstioHighRequestLatency
+    answers:
+      earlier: { found: true, value: 0 }
+      kubernetes.recovery: { gone: true, by: alert, summary: { en: The alert is false now. } }
+    responders: [{ at: move, by: hanako, approve: true }, { at: move, by: taro, approve: true }]
+    expect: { outcome: done, verified: true, message: The alert is false now,
+              inputs: { harm/measure: { of: Service/api, alert: IstioHighRequestLatency } } }
+
+  - name: an alert that stays true is handed over, although the errors are gone
+    answers: { kubernetes.recovery: { remains: true, by: alert } }
+    responders: [{ at: move, by: hanako, approve: true }, { at: move, by: taro, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm, undone: [] }
+
+  - name: a suspension after which the harm is gone is verified
+    answers: { kubernetes.recovery: { gone: true, by: alert } }
+    params: { suspend: no-batch }
+    responders:
+      - { at: policy/window, by: hanako, approve: true }
+      - { at: policy/window, by: taro, approve: true }
+      - { at: policy/work, by: jiro, answer: {} }
+    expect: { outcome: done, verified: true }
+
+  - name: a suspension after which the harm is back is handed over
+    answers: { kubernetes.recovery: { remains: true, by: alert } }
+    params: { suspend: no-batch }
+    responders:
+      - { at: policy/window, by: hanako, approve: true }
+      - { at: policy/window, by: taro, approve: true }
+      - { at: policy/work, by: jiro, answer: {} }
+    expect: { outcome: handed-over, message: did not remove the harm }

@@ -64,6 +64,13 @@ steps:                                    # a false assert undoes and ends the r
       errorRate: >-
         fill('(sum(irate(istio_requests_total{{0},response_code=~"5.."}[2m])) or vector(0)) / sum(irate(istio_requests_total{{0}}[2m]))',
         vars.requests)
+  - id: earlier
+    title: Read the error rate before the change
+    action: prometheus.query
+    with: { query: "${vars.errorRate}" }
+    keep: { percent: "result.found ? double(int(result.value * 10000.0 + 0.5)) / 100.0 : 0.0" }
+    on-failure: continue
+    timeout: 30s
   - id: proxies                           # needs approval
     title: Restart a Deployment
     when: params.restart != ""
@@ -153,17 +160,32 @@ steps:                                    # a false assert undoes and ends the r
     title: Istio's errors are gone, if Prometheus has them
     run: metric-stays-low
     with: { query: "${vars.errorRate}", below: "${limits.errorPercent / 100.0}", steady: "${params.steady}" }
+  - id: harm                              # the harm may also be latency, refusals or failed pushes
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "Service/${params.service}", steady: "${params.steady}", ignore: [diagnosis] }
+  - set: { fell: steps.errors.checked && steps.earlier.percent.orValue(0.0) >= limits.errorPercent }
+  - set:
+      gone: vars.fell || steps.harm.gone
+      effect: >-
+        translated(fill("The error rate was {0} %, and has stayed under {1} %.", steps.earlier.percent.orValue(0.0), limits.errorPercent))
   - id: unchecked
-    when: "!steps.errors.checked"
+    when: "!vars.gone"
     finish:
       outcome: done
+      verified: false
       message: >-
-        The change is made, but the error rate was NOT checked. Check it.${params.restart == "" ? " Put the new weights
-        into Git; a paused auto-sync is restored after that." : ""}
+        The change is made${steps.errors.checked ? ", and the error rate is low, but was not seen high before" : ", but the error rate was NOT checked"}.
+        ${steps.harm.summary.en}${params.restart == "" ? " Put the new weights into Git; a paused auto-sync is restored after that." : ""}
   - id: moved
     when: params.restart == ""
     finish:
       outcome: done
-      message: The traffic is moved. Commit the new weights to Git; a paused auto-sync is restored after that.
+      verified: ${vars.gone}
+      message: >-
+        The traffic is moved. ${steps.harm.gone ? steps.harm.summary.en : vars.effect.en} Commit the new weights to Git; a paused
+        auto-sync is restored after that.
   - id: restarted
-    finish: { outcome: done, message: "${params.restart} is restarted, and the error rate of ${params.service} is under ${limits.errorPercent} %. No route was changed." }
+    finish:
+      outcome: done
+      verified: ${vars.gone}
+      message: "${params.restart} is restarted. ${steps.harm.gone ? steps.harm.summary.en : vars.effect.en} No route was changed."

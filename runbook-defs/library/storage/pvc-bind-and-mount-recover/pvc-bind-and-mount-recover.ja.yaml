@@ -27,3 +27,6 @@ bound.title: PVC のバインドを確認
 mounted.title: 待っている Pod がないことを確認
 bound.status: 'PVC の状態: ${result.phase}'
 mounted.status: 'この PVC を使う Pending の Pod: ${result.waiting} 個'
+recovered.message: >-
+  変更前は ${params.claim} ${vars.stale ? "を待つ Pod がありました" : "がバインドされていませんでした"}。${state.bound == "done" && state.mounted == "done"
+  ? "現在はバインド済みで、待っている Pod はありません。" : "バインドされたことと、Pod が起動したことを確認してください。"}

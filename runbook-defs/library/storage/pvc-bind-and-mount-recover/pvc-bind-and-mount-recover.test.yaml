@@ -29,7 +29,7 @@ cases:
     responders: []
     expect: { outcome: done, ran: [], message: ebs-csi-controller has reported nothing }
   - name: the stale attachment is deleted
-    expect: { outcome: done, ran: [detach], inputs: { detach: { name: csi-1, uid: u1 } } }
+    expect: { outcome: done, verified: true, message: "data kept pods waiting. Now it is bound", ran: [detach], inputs: { detach: { name: csi-1, uid: u1 } } }
   - name: a volume that an instance still has is left alone
     answers: { claim-unused/disk: { volumes: [{ attachments: [{ instanceId: i-1 }] }] } }
     more-responders: [{ at: detach, by: taro, choose: abort, reason: it may write }]
@@ -62,3 +62,11 @@ cases:
   - name: an alert names the claim
     alert: { name: KubernetesPersistentvolumeclaimPending, labels: { cluster: prod-a, namespace: shop, persistentvolumeclaim: data } }
     expect: { starts: { params: { claim: data } } }
+  - name: a pod that still waits holds the run
+    answers: { mounted: { items: [{ phase: Pending, claims: [data] }] } }
+    more-responders: [{ at: mounted, by: taro, choose: abort, reason: it still waits }]
+    expect: { outcome: aborted, ran: [detach] }
+  - name: a check of the pods that is skipped leaves the change not verified
+    answers: { mounted: { error: denied } }
+    more-responders: [{ at: mounted, by: taro, choose: skip, reason: the role may not list pods }]
+    expect: { outcome: done, verified: false, message: Check that it is bound now }

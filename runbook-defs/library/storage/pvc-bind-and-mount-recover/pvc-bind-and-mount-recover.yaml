@@ -118,3 +118,12 @@ verify:
     status: 'Pending pods that use the claim: ${result.waiting}'
     every: 10s
     within: 15m
+  - id: recovered
+    when: run.mode == "execute"
+    finish:
+      outcome: done                       # the harm is the claim or the pod that waits; a responder may have skipped its check
+      verified: ${state.bound == "done" && state.mounted == "done"}
+      message: >-
+        Before the change, ${params.claim} ${vars.stale ? "kept pods waiting" : "was not bound"}.
+        ${state.bound == "done" && state.mounted == "done" ? "Now it is bound, and no pod waits for it."
+        : "Check that it is bound now, and that its pods have started."}

@@ -11,6 +11,7 @@ parameters.workload: PVC を使うワークロード（StatefulSet/db など）
 parameters.snapshot: 同じ Namespace の VolumeSnapshot、または EBS の snap-ID
 parameters.takenOf: 別の PVC やボリュームのスナップショットを使う場合、その名前か vol-ID、または unknown
 parameters.paused: ワークロードを管理する GitOps ツールやオペレーターを停止済み
+parameters.steady: 1m 未満なら、障害の解消を待つ時間は 15 分ではなく 1 分
 old.evidence: 復元前の PVC
 usable.message: ${params.snapshot} が準備できていないかアーカイブ済み、または ${params.claim} にボリュームがありません。
 ofThisClaim.message: ${params.snapshot} の取得元は ${vars.of} で、${listed(params.takenOf, vars.own)} ではありません。${params.claim} のスナップショットを選んでください。このスナップショットのデータを入れたい場合は、takenOf=${vars.of} を指定して再実行してください。
@@ -23,7 +24,8 @@ restore.gate: >-
 unused.title: PVC を使う Pod がないことを確認
 running.title: Pod が利用可能であることを確認
 check.text: ${params.claim} のデータは正しいですか？Pod はすでに稼働しており、最初の読み取りは低速です。正しくなければ、この実行を切り戻すと古いボリュームに戻ります。その場合、復元後の書き込みは失われます。
-mended.message: ${params.claim} を復元しました。不要になったら古いボリューム ${steps.old.volume} を削除してください。
+mended.message: >-
+  ${params.claim} を復元しました。${steps.harm.summary.ja}不要になったら古いボリューム ${steps.old.volume} を削除してください。
 unused.status: 'この PVC を使っている Pod: ${listed(result.users, "なし")}'
 running.status: Pod ${result.desired} 個中 ${result.available} 個が利用可能
 storage.title: クレームのボリュームを作成するドライバーを確認

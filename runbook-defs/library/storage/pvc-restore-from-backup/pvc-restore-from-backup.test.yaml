@@ -3,6 +3,7 @@ given:
   target: { name: prod-a }
   params: { namespace: shop, claim: data-db-0, workload: StatefulSet/db, snapshot: nightly }
   answers:
+    kubernetes.recovery: { gone: true, by: errors, summary: { en: The error rate has gone from 40 % to 0 %. } }
     inCluster:
       spec: { source: { persistentVolumeClaimName: data-db-0 } }
       status: { readyToUse: true, creationTime: "2026-01-05T02:00:00Z", restoreSize: 2Gi }
@@ -76,3 +77,14 @@ cases:
   - name: the snapshot goes before approval
     answers: { snapshot-usable/latest/inCluster: [{ status: { readyToUse: true } }, {}] }
     expect: { outcome: no-action, ran: [], message: any more }
+  - name: a restore after which the harm is gone is verified
+    more-responders: [{ at: check, by: hanako, answer: {} }]
+    expect: { outcome: done, verified: true, message: from 40 % to 0 % }
+  - name: a restore after which the harm remains is handed over
+    answers: { kubernetes.recovery: { remains: true, by: errors } }
+    more-responders: [{ at: check, by: hanako, answer: {} }]
+    expect: { outcome: handed-over, message: did not remove the harm, undone: [] }
+  - name: a restore whose effect cannot be measured is not verified
+    answers: { kubernetes.recovery: { error: denied } }
+    more-responders: [{ at: check, by: hanako, answer: {} }]
+    expect: { outcome: done, verified: false, message: could not be measured }

@@ -27,6 +27,7 @@ parameters:
   takenOf: { type: string, default: "", max: 253,
              description: "To accept a snapshot of another claim or volume: its name or vol-ID, or unknown" }
   paused: { type: bool, default: false, description: You have paused the GitOps tool or operator that manages the workload }
+  steady: { type: duration, default: 5m, min: 5s, max: 1h, description: "Under 1m, it waits one minute instead of 15 for the harm to end" }
 
 preflight:
   - { id: source, run: snapshot-state, with: { namespace: "${params.namespace}", snapshot: "${params.snapshot}" } }
@@ -146,5 +147,11 @@ verify:
         this run to get the old volume back. What was written since the restore is then lost.
       who: ["@owner"]
       within: 4h
+  - id: harm
+    run: harm-is-gone
+    with: { namespace: "${params.namespace}", workload: "${params.workload}", steady: "${params.steady}" }
   - id: mended
-    finish: { outcome: done, message: "${params.claim} is restored. Delete the old volume ${steps.old.volume} once nobody needs it." }
+    finish:
+      outcome: done
+      verified: ${steps.harm.gone}
+      message: ${params.claim} is restored. ${steps.harm.summary.en} Delete the old volume ${steps.old.volume} once nobody needs it.

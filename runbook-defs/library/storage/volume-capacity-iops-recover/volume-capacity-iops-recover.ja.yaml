@@ -34,15 +34,17 @@ resize.title: PVC を拡張
 resize.undo: ボリュームは縮小できません。
 resized.title: ファイルシステムの拡張を確認（Pod によるマウントが必要）
 grown.message: >-
-  ${params.volume} は ${vars.newGi}Gi になりました。マニフェストか volumeClaimTemplates
+  ${params.volume} は ${vars.newGi}Gi になりました。使用率は変更前が ${vars.used.ja}、現在は ${params.full} % 未満です。サイズをマニフェストか volumeClaimTemplates
   に反映し、スナップショット「Tasuki ${run.id}」は不要になったら削除してください。
 grow.title: スナップショットを取得してボリュームを拡張
 unchecked.message: >-
   ${params.volume} は ${vars.newGi}Gi になりましたが、空き容量は未確認です。df で確認してください。サイズをマニフェストか volumeClaimTemplates
   に反映し、スナップショット「Tasuki ${run.id}」は不要になったら削除してください。
 before.evidence: 変更前の PVC
-madeElastic.message: ${steps.disk.id} は Elastic スループットになり、読み書きの量に応じて課金されます。変更をコードに反映してください。
-spedUp.message: ${steps.disk.id} の性能の上限を引き上げました。費用は増えます。十分に速くなったか確認し、スナップショット「Tasuki ${run.id}」は不要になったら削除してください。
+madeElastic.message: >-
+  ${steps.disk.id} は Elastic スループットになり、読み書きの量に応じて課金されます。${steps.efsHarm.summary.ja}変更をコードに反映してください。
+spedUp.message: >-
+  ${steps.disk.id} の性能の上限を引き上げました。費用は増えます。${steps.speedHarm.summary.ja}スナップショット「Tasuki ${run.id}」は不要になったら削除してください。
 resized.status: 'PVC の容量: ${result.capacityBytes / 1073741824}Gi（要求は ${result.requestedBytes / 1073741824}Gi）'
 words:
   perhaps full (Prometheus has no data): 不明（Prometheus に値なし）

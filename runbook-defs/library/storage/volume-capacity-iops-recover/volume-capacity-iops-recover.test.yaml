@@ -3,6 +3,7 @@ given:
   target: { name: prod-a, region: ap-northeast-1 }
   params: { volume: shop/data }
   answers:
+    kubernetes.recovery: { gone: true, by: errors, summary: { en: The error rate has gone from 40 % to 0 %. } }
     volumes:
       items:
         - { phase: Released, claim: shop/data, volumeId: vol-00000000 }
@@ -33,6 +34,8 @@ cases:
       - { at: grow, by: taro, approve: true }
     expect:
       outcome: done
+      verified: true
+      message: It was 97 % full, and is under 80 % now
       ran: [snapshot/take, resize]
       inputs: { resize: { uid: u1, patch: { spec: { resources: { requests: { storage: 150Gi } } } } } }
 
@@ -84,7 +87,8 @@ cases:
       - { at: speed/faster, by: hanako, approve: true }
     expect:
       outcome: done
-      message: delete the snapshot
+      verified: true
+      message: to 0 %. Delete the snapshot
       ran: [speed/snapshot/take, speed/modify]
       inputs: { speed/modify: { iops: 4500, throughput: 187 } }
 
@@ -112,7 +116,7 @@ cases:
       volumes: { items: [{ phase: Bound, claim: shop/data, volumeId: "fs-01234567::fsap-1" }] }
       switched: { fileSystems: [{ throughputMode: elastic, lifeCycleState: available }] }
     responders: [{ at: efs/elastic, by: hanako, approve: true }]
-    expect: { outcome: done, message: each GB is billed, ran: [efs/elastic] }
+    expect: { outcome: done, verified: true, message: each GB is billed, ran: [efs/elastic] }
 
   - name: EFS becomes elastic, and an undo lets it burst again
     params: { need: speed }
@@ -130,7 +134,7 @@ cases:
   - name: the end says that the free space was not measured
     answers: { prometheus.query: { error: invalid } }
     responders: [{ at: grow, by: hanako, approve: true }, { at: grow, by: taro, approve: true }]
-    expect: { outcome: done, message: NOT checked }
+    expect: { outcome: done, verified: false, message: NOT checked }
 
   - name: a gp2 volume has to be converted
     params: { need: speed }
@@ -158,3 +162,31 @@ cases:
     alert: { source: cloudwatch, name: credits, account: "111122223333",
              labels: { namespace: AWS/EFS, metric: BurstCreditBalance, FileSystemId: fs-01234567 } }
     expect: { starts: { start: propose, params: { volume: fs-01234567, need: speed } } }
+
+  - name: a volume that stays full holds the run
+    answers: { prometheus.query: { found: true, value: 95 } }
+    responders:
+      - { at: grow, by: hanako, approve: true }
+      - { at: grow, by: taro, approve: true }
+      - { at: room/low, by: taro, choose: abort, reason: it is still full }
+    expect: { outcome: aborted, ran: [snapshot/take, resize] }
+
+  - name: a rise of IOPS after which the harm remains is handed over
+    answers: { kubernetes.recovery: { remains: true, by: errors } }
+    params: { need: speed }
+    responders: [{ at: speed/faster, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm, undone: [] }
+  - name: a rise of IOPS is not verified by a diagnosis that cannot see the harm
+    answers: { kubernetes.recovery: { gone: true, by: diagnosis } }
+    params: { need: speed }
+    responders: [{ at: speed/faster, by: hanako, approve: true }]
+    expect: { outcome: done, verified: false, message: could not be measured }
+
+  - name: elastic throughput after which the harm remains is handed over
+    params: { need: speed }
+    answers:
+      volumes: { items: [{ phase: Bound, claim: shop/data, volumeId: "fs-01234567::fsap-1" }] }
+      switched: { fileSystems: [{ throughputMode: elastic, lifeCycleState: available }] }
+      kubernetes.recovery: { remains: true, by: latency }
+    responders: [{ at: efs/elastic, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: did not remove the harm, undone: [] }

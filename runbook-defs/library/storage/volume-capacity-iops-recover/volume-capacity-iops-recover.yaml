@@ -56,16 +56,28 @@ steps:                                    # a false assert undoes and ends the r
       - when: steps.disk.id.startsWith("fs-")
         steps:
           - { id: efs, run: efs-make-elastic, with: { id: "${steps.disk.id}" } }   # needs approval
+          - id: efsHarm                   # a diagnosis does not see a volume that is slow
+            run: harm-is-gone
+            with: { namespace: "${steps.disk.claim.namespace}", workload: "", ignore: [diagnosis] }
           - id: madeElastic
-            finish: { outcome: done, message: "${steps.disk.id} has elastic throughput, and each GB is billed. Make the same change in its source code." }
+            finish:
+              outcome: done
+              verified: ${steps.efsHarm.gone}
+              message: >-
+                ${steps.disk.id} has elastic throughput, and each GB is billed. ${steps.efsHarm.summary.en} Make the same change in
+                its source code.
       - when: params.need == "speed"
         steps:
           - { id: speed, run: volume-speed-up, with: { id: "${steps.disk.id}", percent: "${params.percent}" } }   # needs approval
+          - id: speedHarm
+            run: harm-is-gone
+            with: { namespace: "${steps.disk.claim.namespace}", workload: "", ignore: [diagnosis] }
           - id: spedUp
             finish:
               outcome: done
+              verified: ${steps.speedHarm.gone}
               message: >-
-                ${steps.disk.id} has its higher limits, and costs more. Check whether it is fast enough now, and delete
+                ${steps.disk.id} has its higher limits, and costs more. ${steps.speedHarm.summary.en} Delete
                 the snapshot "Tasuki ${run.id}" when it is no longer needed.
     otherwise:
       - set:
@@ -127,12 +139,14 @@ steps:                                    # a false assert undoes and ends the r
         when: "!steps.room.checked"
         finish:
           outcome: done
+          verified: false
           message: >-
             ${params.volume} has ${vars.newGi}Gi, but its free space was NOT checked: run df. Put the size into its
             manifest or volumeClaimTemplates, and delete the snapshot "Tasuki ${run.id}" when it is no longer needed.
       - id: grown
         finish:
           outcome: done
+          verified: true                  # the lack of space is the harm, and has been measured
           message: >-
-            ${params.volume} has ${vars.newGi}Gi. Put that into its manifest or volumeClaimTemplates, and delete the
-            snapshot "Tasuki ${run.id}" when it is no longer needed.
+            ${params.volume} has ${vars.newGi}Gi. It was ${vars.used.en}, and is under ${params.full} % now. Put the size into its
+            manifest or volumeClaimTemplates, and delete the snapshot "Tasuki ${run.id}" when it is no longer needed.

@@ -21,3 +21,5 @@ back.title: アドオンを実行前のバージョンに戻す
 active.title: アドオンが ACTIVE で問題がないことを確認
 active.status: 'アドオンの状態: ${result.status}。問題: ${listed(result.issues, "なし")}'
 otherRole.message: ${params.addon} は ACTIVE ですが、IAM ロールが ${listed(steps.it.role, "ノードのロール")} から ${listed(steps.active.role, "ノードのロール")} に変わっています。誰が変更したかを確認し、aws eks update-addon で戻してください。
+unverified.message: >-
+  ${params.addon} は ACTIVE で、EKS は問題を報告していません。このアドオンに依存するワークロードが復旧したかは未確認です。

@@ -18,7 +18,7 @@ cases:
     expect: { outcome: done, ran: [], message: "before this one: v1.19.6" }
   - name: it is applied again, and settings are kept
     responders: [{ at: apply, by: hanako, approve: true }]
-    expect: { outcome: done, ran: [apply], inputs: { apply: { params: { addonVersion: v1.20.1, resolveConflicts: PRESERVE } } } }
+    expect: { outcome: done, verified: false, ran: [apply], inputs: { apply: { params: { addonVersion: v1.20.1, resolveConflicts: PRESERVE } } } }
   - name: an undo brings the version back
     params: { addon: vpc-cni, version: v1.19.6 }
     answers: { active: { error: denied } }

@@ -136,3 +136,9 @@ verify:
       message: >-
         ${params.addon} is ACTIVE, but its IAM role is now ${listed(steps.active.role, "that of the nodes")} instead of
         ${listed(steps.it.role, "that of the nodes")}. Check who changed it, and set it back with aws eks update-addon.
+  - id: unverified
+    when: run.mode == "execute"
+    finish:
+      outcome: done
+      verified: false
+      message: ${params.addon} is ACTIVE, and EKS reports no issue. Whether the workloads that depend on it have recovered was NOT checked.

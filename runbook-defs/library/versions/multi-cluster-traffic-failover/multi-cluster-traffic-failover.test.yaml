@@ -20,7 +20,7 @@ cases:
     responders: []
     expect: { outcome: done, ran: [], message: "weight 200, and osaka 100. prod-b has 2 of the 6" }
   - name: pods come before traffic
-    expect: { outcome: done, ran: [grow, shift], states: { track: done }, inputs: { shift: { to: { tokyo: 0, osaka: 255 } } } }
+    expect: { outcome: done, verified: false, ran: [grow, shift], states: { track: done }, inputs: { shift: { to: { tokyo: 0, osaka: 255 } } } }
   - name: traffic goes back only when a responder orders it
     answers: { bears: { error: denied } }
     more-responders: [{ at: bears, by: taro, choose: undo, reason: errors }, { at: shift/undo, by: taro, choose: retry }]

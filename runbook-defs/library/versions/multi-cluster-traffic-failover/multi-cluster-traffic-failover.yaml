@@ -107,6 +107,7 @@ verify:
   - id: mended
     finish:
       outcome: done
+      verified: false
       message: >-
         ${params.from} has no weight, and the pods here are available. No request was tested. Open connections stay there: stop its writers
         manually. To go back, start this on the other cluster, with "from" and "to" exchanged and permanent=true.

@@ -37,7 +37,8 @@ final class Outages implements AutoCloseable {
           "release-rollback",
           "pod-oom-eviction-recover",
           "pod-crashloop-recover",
-          "image-pull-recover");
+          "image-pull-recover",
+          "argocd-sync-recover");
 
   private final ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
   private final Map<String, Future<?>> begun = new HashMap<>();

@@ -42,6 +42,7 @@ finding: [check-$ROUND.example.com refuses requests]
 params: { bypass: true, period: 5m }
 kill-at: patch validatingwebhookconfigurations
 repeats: [patch validatingwebhookconfigurations]    # one to open, one to close
+outcome: unverified                       # the runbook sends the webhook no request
 recovered:
   - vars.api.status.readyReplicas == 2
   - vars.hook.webhooks == vars.hooks

@@ -33,4 +33,5 @@ controllers:                              # Argo CD
     patch: { operation: null }
 alert: { name: ArgoCdAppOutOfSync, labels: { name: hung-$ROUND } }
 finding: [waiting for the hook migrate, sync it to 7c0ffee, "No longer in Git: nothing"]
+outcome: unverified                       # the Application deploys nothing here
 recovered: [vars.application.status.sync.status == "Synced"]

@@ -27,6 +27,7 @@ alert:
   resources: ["arn:aws:eks:ap-northeast-1:123456789012:addon/shop/coredns/$ROUND"]
 finding: [ConfigurationConflict, v1.11.4-eksbuild.2]
 params: { version: v1.11.4-eksbuild.2 }
+outcome: unverified                       # the runbook measures no workload
 recovered: [vars.addon.status == "ACTIVE" && vars.addon.addonVersion == "v1.11.4-eksbuild.2"]
 undo:
   at: eks:UpdateAddon

@@ -26,6 +26,7 @@ finding: ["recently: api", "(KIA1102): access-$ROUND/admin", "(KIA0302): access-
 params:
   object: Gateway/shop
   saved: '{"selector": {"istio": "ingressgateway"}, "servers": [{"hosts": ["shop.example.com"], "port": {"name": "http", "number": 80, "protocol": "HTTP"}}]}'
+outcome: unverified                       # no metric here shows the harm
 recovered: [vars.gateway.spec.selector.istio == "ingressgateway"]
 undo:
   at: patch gateways

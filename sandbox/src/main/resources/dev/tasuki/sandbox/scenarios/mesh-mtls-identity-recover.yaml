@@ -18,6 +18,7 @@ arrange:
 params: { namespace: mtls-$ROUND, relaxFor: 5m }
 finding: ["plain text: api"]
 kill-at: patch peerauthentications
+outcome: unverified                       # no metric here shows the harm
 recovered:
   - vars.rule.spec.trafficPolicy.tls.mode == "ISTIO_MUTUAL"
   - vars.policy.spec.mtls.mode == "STRICT"

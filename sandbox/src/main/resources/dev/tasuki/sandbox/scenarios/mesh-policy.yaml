@@ -18,6 +18,7 @@ controllers:                              # its owners, who fix it meanwhile
 params: { namespace: denied-$ROUND, service: api, suspend: no-batch, suspendFor: 5m }
 finding: [The DENY policy no-batch is enforced]
 kill-at: patch authorizationpolicies
+outcome: unverified                       # no metric here shows the harm
 recovered:
   - size(vars.policy.spec.rules[0]) == 1
   - vars.policy.metadata.annotations["istio.io/dry-run"] == "false"

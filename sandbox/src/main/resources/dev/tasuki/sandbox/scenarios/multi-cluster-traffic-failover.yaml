@@ -38,6 +38,7 @@ params:
     namespace: standby-$ROUND, deployment: api, pods: 3, hold: 2s }
 finding: [tokyo has the weight 100, 1 of the 3 pods]
 kill-at: route53:ChangeResourceRecordSets
+outcome: unverified                       # the runbook measures no request
 recovered:
   - vars.api.status.readyReplicas == 3
   - vars.zone.tokyo.Weight == 0 && vars.zone.osaka.Weight == 100

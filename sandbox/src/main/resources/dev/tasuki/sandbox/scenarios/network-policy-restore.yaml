@@ -19,6 +19,7 @@ params:
   saved: '{"podSelector": {"matchLabels": {"app": "api"}}, "ingress": [{"from": [{"podSelector": {}}], "ports": [{"port": 8080}]}]}'
   steady: 5s
 finding: [api differs from the saved spec]
+outcome: unverified                       # no metric here shows the harm
 recovered:
   - vars.policy.spec.policyTypes == ["Ingress"] && !has(vars.policy.spec.egress)
   - vars.policy.spec.ingress[0].ports[0].port == 8080 && has(vars.policy.spec.ingress[0].from[0].podSelector)

@@ -28,6 +28,7 @@ controllers:                              # the CSI driver
     then: [{ delete: "/apis/storage.k8s.io/v1/volumeattachments/${vars.it.metadata.name}" }]
 params: { node: dead-$ROUND }
 finding: [is stopped]
+outcome: unverified                       # the runbook does not follow the pods
 recovered: [size(vars.attachment) == 0]
 undo:
   at: patch nodes

@@ -27,6 +27,7 @@ params:
   { namespace: provider-$ROUND, deployment: pay, configMap: pay, key: PROVIDER, to: beta, toUrl: $WEB/beta, fromUrl: $WEB/alpha, steady: 5s,
     trial: 1s }
 finding: ["pay uses alpha, and beta answers"]
+outcome: unverified                       # no metric here shows the harm
 recovered:
   - vars.setting.data.PROVIDER == "beta" && vars.setting.data.CURRENCY == "JPY"
   - vars.pay.status.updatedReplicas == 2 && size(vars.pay.spec.template.metadata.annotations) == 1

@@ -35,12 +35,26 @@ arrange:
         selector: { matchLabels: { app: db } }
         template:
           metadata: { labels: { app: db } }
-          spec:                           # bound to a node, since nothing here provisions the new volume
+          spec:                           # bound to a node, so that it does not wait for the new volume
             nodeName: ${vars.nodes.items.filter(n, n.status.conditions.exists(c, c.type == "Ready" && c.status == "True"))[0].metadata.name}
             containers: [{ name: db, image: "registry.example/db:16" }]
             volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]
   - await: vars.db.status.readyReplicas == 1
-params: { namespace: restore-$ROUND, claim: data, workload: Deployment/db, snapshot: nightly }
+controllers:                              # the CSI driver, which restores the snapshot
+  - each: /api/v1/namespaces/restore-$ROUND/persistentvolumeclaims
+    when: has(vars.it.spec.dataSource) && vars.it.status.phase == "Pending"
+    then:
+      - apply:
+          apiVersion: v1
+          kind: PersistentVolume
+          metadata: { name: restored-$ROUND }
+          spec:
+            storageClassName: gp3
+            accessModes: [ReadWriteOnce]
+            capacity: { storage: 10Gi }
+            csi: { driver: ebs.csi.aws.com, volumeHandle: vol-0e4f5a6b }
+            claimRef: { namespace: restore-$ROUND, name: data, uid: "${vars.it.metadata.uid}" }
+params: { namespace: restore-$ROUND, claim: data, workload: Deployment/db, snapshot: nightly, steady: 5s }
 finding: [nightly is ready, stop the 1 pod]
 kill-at: delete persistentvolumeclaims
 recovered:

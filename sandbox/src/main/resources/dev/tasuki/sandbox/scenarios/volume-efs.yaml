@@ -33,6 +33,7 @@ params: { volume: media-$ROUND/files, need: speed }
 finding: [depends on burst credits]
 kill-at: efs:UpdateFileSystem
 repeats: ["efs:UpdateFileSystem"]
+outcome: unverified                       # no metric here shows the harm
 recovered: ['vars.system.ThroughputMode == "elastic"']
 undo:
   at: efs:UpdateFileSystem
