@@ -2,12 +2,18 @@ package dev.tasuki.activity;
 
 import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.trust.Proven;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** What a handler may know and do while it acts, previews or probes. */
 public interface Attempt {
+  /** The key of the progress under which a handler notes its {@link #advice}. */
+  String ADVICE = "advice";
+
   ActionCall call();
 
   /** Which attempt of a read this is, from 1. Temporal repeats reads, always with the same call. */
@@ -39,6 +45,16 @@ public interface Attempt {
 
   /** What this attempt noted last; until it has, what a lost one did. Empty if neither has. */
   Map<String, Object> lastProgress();
+
+  /**
+   * What this attempt or a lost one has noted for users to do because of the change. The run's last
+   * message repeats it, unless the change is undone.
+   */
+  default List<Text> advice() {
+    return lastProgress().get(ADVICE) instanceof List<?> lines
+        ? lines.stream().map(line -> Json.convert(line, Text.class)).toList()
+        : List.of();
+  }
 
   /** Notes that a change is about to be sent, for a handler that leaves no mark on its target. */
   default void sending() {

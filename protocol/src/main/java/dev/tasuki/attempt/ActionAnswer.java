@@ -3,6 +3,7 @@ package dev.tasuki.attempt;
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.values.json.LeavesOutEmpty;
+import dev.tasuki.values.message.Text;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
  * @param auditIds of the change requests that it sent, as the target's own audit log has them; at
  *     most 500, the first ones
  * @param next how the first of the call's {@link ActionCall#next} reads ended, in their order
+ * @param advice what users have to do as long as the change stays; only shown
  */
 @LeavesOutEmpty
 public record ActionAnswer(
@@ -30,8 +32,10 @@ public record ActionAnswer(
     Optional<String> flaw,
     Optional<String> evidence,
     List<String> auditIds,
-    List<NextAnswer> next) {
+    List<NextAnswer> next,
+    List<Text> advice) {
   public ActionAnswer {
+    advice = List.copyOf(advice);
     auditIds = List.copyOf(auditIds);
     next = List.copyOf(next);
     output = Collections.unmodifiableSortedMap(new TreeMap<>(output));
@@ -39,33 +43,54 @@ public record ActionAnswer(
 
   /** The whole answer. */
   public ActionAnswer(SortedMap<String, Object> output, boolean changed) {
-    this(output, changed, false, Optional.empty(), Optional.empty(), List.of(), List.of());
+    this(
+        output,
+        changed,
+        false,
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   /** What is kept of an answer. */
   public static ActionAnswer kept(SortedMap<String, Object> kept, boolean changed) {
     return new ActionAnswer(
-        kept, changed, true, Optional.empty(), Optional.empty(), List.of(), List.of());
+        kept, changed, true, Optional.empty(), Optional.empty(), List.of(), List.of(), List.of());
   }
 
   /** The action came to its end, and nothing can be kept of its answer. */
   public static ActionAnswer flawed(String flaw, boolean changed) {
     return new ActionAnswer(
-        new TreeMap<>(), changed, true, Optional.of(flaw), Optional.empty(), List.of(), List.of());
+        new TreeMap<>(),
+        changed,
+        true,
+        Optional.of(flaw),
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   /** The same, and what was sealed. */
   public ActionAnswer sealed(String digest) {
-    return new ActionAnswer(output, changed, kept, flaw, Optional.of(digest), auditIds, next);
+    return new ActionAnswer(
+        output, changed, kept, flaw, Optional.of(digest), auditIds, next, advice);
   }
 
   /** The same, and what was sent for it. */
   public ActionAnswer audited(List<String> sent) {
-    return new ActionAnswer(output, changed, kept, flaw, evidence, sent, next);
+    return new ActionAnswer(output, changed, kept, flaw, evidence, sent, next, advice);
   }
 
   /** The same, and what was read after it. */
   public ActionAnswer followedBy(List<NextAnswer> results) {
-    return new ActionAnswer(output, changed, kept, flaw, evidence, auditIds, results);
+    return new ActionAnswer(output, changed, kept, flaw, evidence, auditIds, results, advice);
+  }
+
+  /** The same, and what users have to do because of it. */
+  public ActionAnswer advising(List<Text> lines) {
+    return new ActionAnswer(output, changed, kept, flaw, evidence, auditIds, next, lines);
   }
 }

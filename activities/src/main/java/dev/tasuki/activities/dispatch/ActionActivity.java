@@ -342,6 +342,8 @@ public final class ActionActivity implements DynamicActivity {
     ApprovedFacts.checkBeforeOverriddenAct(handler, input, attempt);
     Outcome<O> outcome = handler.act(input, attempt);
     ActionAnswer answer = new ActionAnswer(Json.tree(outcome.output()), outcome.changed());
-    return answers.reduced(answer, facts, call);
+    return answers
+        .reduced(answer, facts, call)
+        .advising(outcome.changed() ? attempt.advice() : List.of());
   }
 }

@@ -20,6 +20,7 @@ import dev.tasuki.protocol.activity.Announced;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.activity.Lineage;
 import dev.tasuki.protocol.journal.Journal;
+import dev.tasuki.values.message.Text;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.payload.codec.PayloadCodec;
 import java.io.IOException;
@@ -118,6 +119,17 @@ class ActionActivityTest {
 
     assertThat(answer.changed()).isTrue();
     assertThat(answer.output()).containsEntry("cordonedBy", "n1");
+  }
+
+  @Test
+  void theAnswerHasTheAdviceThatItsHandlerNoted() {
+    handler.advice =
+        List.of(Text.of("helm.more-entries", "Service/api", 2, "shop"), Text.literal("helm list"));
+
+    ActionAnswer answer =
+        temporal.call("kubernetes.cordon", Calls.of("node", "n1"), ActionAnswer.class);
+
+    assertThat(answer.advice()).isEqualTo(handler.advice);
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.tasuki.catalogue.kubernetes.node.CordonNode;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode.Input;
 import dev.tasuki.catalogue.kubernetes.node.CordonNode.Output;
 import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ final class RecordingHandler implements PreparingHandler<Input, Output> {
   String uid = "u";
   RuntimeException failure = new IllegalStateException("set by the test");
   boolean failing;
+  List<Text> advice = List.of();
 
   @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
@@ -44,6 +46,9 @@ final class RecordingHandler implements PreparingHandler<Input, Output> {
     }
     if (failing) {
       throw failure;
+    }
+    if (!advice.isEmpty()) {
+      attempt.progress(Map.of(Attempt.ADVICE, advice));
     }
     return new Output(true, "u", input.node());
   }

@@ -149,6 +149,11 @@ public final class ToolsCache {
     return Objects.requireNonNull(programs(GoTool.HELM).get("helm"));
   }
 
+  /** Helm 3 from conda-forge, for tests. That of the {@code PATH} may be another version. */
+  public Path fetchHelm3() {
+    return fetchedByScript("helm3", "Helm 3").resolve("helm");
+  }
+
   /** kube-state-metrics, found or built as {@link #fetchHelm} does it. */
   public Path fetchKubeStateMetrics() {
     return Objects.requireNonNull(programs(GoTool.KUBE_STATE_METRICS).get("kube-state-metrics"));

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter;
 
+import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Run;
 import dev.tasuki.workflows.interpreter.context.StepBindings;
@@ -16,6 +17,8 @@ import java.util.Optional;
 
 /** Ends a run: brings its steps to rest, has the stack unwound, and gives the last order. */
 final class RunEnd {
+  private static final int LONGEST_ADVICE = 3_000;
+
   private final Run run;
   private final Gatekeeper gates;
   private final Guards guards;
@@ -65,7 +68,7 @@ final class RunEnd {
               ? Text.of("run.nothing-changed", message)
               : Text.of("left-as.2", message, left);
     }
-    run.memory.end(ending.outcome(), Run.cut(message, 1000));
+    run.memory.end(ending.outcome(), withAdvice(Run.cut(message, 1000)));
     run.memory.ended = Optional.of(run.now);
     locks.freeAll();
     run.orders.add(
@@ -74,5 +77,18 @@ final class RunEnd {
             run.memory.message(),
             StepBindings.byName(run.memory.outputs.orElse(null)),
             unwinder.left()));
+  }
+
+  /** The result, followed by the advice of the changes that stay. */
+  private Text withAdvice(Text result) {
+    List<Text> advice =
+        run.memory.stack.stream()
+            .filter(entry -> entry.kind == RunMemory.Undoable.Kind.UNDO)
+            .filter(entry -> entry.state != UndoState.UNDONE)
+            .flatMap(entry -> run.step(run.tree.node(entry.path)).advice.stream())
+            .toList();
+    return advice.isEmpty()
+        ? result
+        : Text.join(" ", result, Run.cut(Text.join(" ", advice), LONGEST_ADVICE));
   }
 }

@@ -23,9 +23,11 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import java.time.Duration;
+import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +70,25 @@ final class UndoTest {
             .hasRan("a", "k", "c")
             .ended(RunState.FAILED);
     assertThat(world.view().now()).contains("Left as is: [a, k, c]");
+  }
+
+  @Test
+  void theLastMessageHasTheAdviceOfAChangeThatStaysAndNotOfOneThatIsUndone() {
+    ActionAnswer advising =
+        new ActionAnswer(new TreeMap<>(), true).advising(List.of(Text.literal("Edit the chart.")));
+    ActionAnswer stored = Json.read(Json.write(advising), ActionAnswer.class);
+
+    World stays = World.of(A).answers("cordon", stored).go().ended(RunState.DONE);
+    World undone =
+        World.of(A, BROKEN)
+            .answers("cordon", stored)
+            .fails("tokened", RunbookError.TARGET_DENIED)
+            .go()
+            .hasRan("a", "c", "a/undo")
+            .ended(RunState.FAILED);
+
+    assertThat(stays.view().now()).endsWith(" Edit the chart.");
+    assertThat(undone.view().now()).doesNotContain("Edit the chart.");
   }
 
   @Test

@@ -39,7 +39,17 @@ record HelmChart(Path folder) {
 
   /** Runs the real Helm, which keeps its own files in the folder. */
   ProgramOutput helm(List<String> arguments) {
-    List<String> command = new ArrayList<>(List.of(Held.HELM.get().toString()));
+    return helm(helm4(), arguments);
+  }
+
+  /** The program; a test that asks for it is skipped where it cannot be had. */
+  static Path helm4() {
+    return Held.HELM.get();
+  }
+
+  /** The same with a given version of Helm. */
+  ProgramOutput helm(Path program, List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
     for (String variable : List.of("HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME")) {

@@ -65,7 +65,7 @@ class HelmUpgradeIT {
 
   @BeforeEach
   void open(@TempDir Path folder) {
-    release = new ShopRelease(shop, folder);
+    release = new ShopRelease(shop, folder, HelmChart.helm4());
     handlers = shop.onCluster().adminHandlers();
   }
 
@@ -104,6 +104,10 @@ class HelmUpgradeIT {
         "ConfigMap", shop.namespace(), "api", "/data/mode", "\"fast\"", "\"safe\"");
   }
 
+  private SetField.Input port() {
+    return new SetField.Input("Service", shop.namespace(), "api", "/spec/ports/0/port", "80", "81");
+  }
+
   private Scale.Input three() {
     return new Scale.Input("Deployment", shop.namespace(), "api", 3, -1, 0, 10);
   }
@@ -126,9 +130,7 @@ class HelmUpgradeIT {
             Map.of("data", Map.of("port", "7001", "added", "yes")),
             "",
             ""));
-    handlers.act(
-        SetField.CONTRACT,
-        new SetField.Input("Service", shop.namespace(), "api", "/spec/ports/0/port", "80", "81"));
+    handlers.act(SetField.CONTRACT, port());
     assertThat(spec().getReplicas()).isEqualTo(3);
     assertThat(settings().getData()).containsEntry("port", "7001");
 
@@ -281,6 +283,9 @@ class HelmUpgradeIT {
     assertThat(handlers.look(SetField.CONTRACT, mode()).effects())
         .anyMatch(line -> line.contains("Helm release shop keeps the old value"))
         .noneMatch(line -> line.contains("--force-conflicts"));
+    assertThat(handlers.look(SetField.CONTRACT, port()).effects())
+        .as("Helm 4 repairs a list itself")
+        .noneMatch(line -> line.contains("Helm 3"));
   }
 
   @Test
@@ -312,6 +317,8 @@ class HelmUpgradeIT {
   void aReleaseThatIsMergedAsByHelm3GetsNoSecondRequest() throws IOException {
     var _ = release.deploy(chart(), "--server-side=false").ofSuccess();
 
+    assertThat(handlers.look(SetField.CONTRACT, port()).effects())
+        .anyMatch(line -> line.contains("Helm 3 would merge both"));
     handlers.act(SetField.CONTRACT, mode(), RealAttempt.ungated().lostAfter(1));
 
     deploy("fast", "slow");

@@ -12,8 +12,10 @@ import java.util.List;
 final class ShopRelease {
   private final Shop shop;
   private final Path folder;
+  private final Path program;
 
-  ShopRelease(Shop shop, Path folder) {
+  ShopRelease(Shop shop, Path folder, Path program) {
+    this.program = program;
     this.shop = shop;
     this.folder = folder;
   }
@@ -47,6 +49,6 @@ final class ShopRelease {
             "real",
             "--namespace",
             shop.namespace()));
-    return new HelmChart(folder).helm(command);
+    return new HelmChart(folder).helm(program, command);
   }
 }

@@ -75,6 +75,14 @@ public record ApplyObjectHandler(KubernetesClients clients)
   }
 
   @Override
+  public GenericKubernetesResource rehearsed(
+      Input input, Attempt attempt, GenericKubernetesResource found) {
+    ObjectPlace place = place(input);
+    return new OneObject(clients, attempt, place)
+        .rehearseApply(manifest(place, input, Optional.of(found)), true);
+  }
+
+  @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     Plan plan = plan(input, attempt);
     List<Text> effects = effects(input, plan);

@@ -14,6 +14,7 @@ import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,11 +28,17 @@ final class ControlNotices {
   private final KubernetesClients clients;
   private final Attempt attempt;
   private final ChangedFields changes;
+  private final Function<GenericKubernetesResource, List<Text>> advising;
 
-  ControlNotices(KubernetesClients clients, Attempt attempt, ChangedFields changes) {
+  ControlNotices(
+      KubernetesClients clients,
+      Attempt attempt,
+      ChangedFields changes,
+      Function<GenericKubernetesResource, List<Text>> advising) {
     this.clients = clients;
     this.attempt = attempt;
     this.changes = changes;
+    this.advising = advising;
   }
 
   /**
@@ -60,7 +67,8 @@ final class ControlNotices {
     }
     OneObject object = new OneObject(clients, attempt, changes.place());
     try {
-      return object.find().map(found -> notices(object, found)).orElse(Notices.NONE);
+      return Conflicts.readAgain(
+          attempt, () -> object.find().map(found -> notices(object, found)).orElse(Notices.NONE));
     } catch (KubernetesClientException | RunbookException e) {
       LOG.warn("the controllers of {} could not be read", changes.place().shown(), e);
       return new Notices(
@@ -69,6 +77,7 @@ final class ControlNotices {
   }
 
   private Notices notices(OneObject object, GenericKubernetesResource found) {
+    List<Text> remarks = new ArrayList<>(advising.apply(found));
     ControllerSearch search = new ControllerSearch(clients.reading(attempt.call()));
     List<Control> controls =
         changes.pointers().stream()
@@ -81,8 +90,8 @@ final class ControlNotices {
     if (HelmFields.of(found).isPresent() && !mayHandBack(object, found)) {
       warnings.add(Text.of("helm.cannot-hand-back", changes.place().shown()));
     }
-    return new Notices(
-        warnings, controls.stream().flatMap(one -> one.doubt().stream()).distinct().toList());
+    controls.stream().flatMap(one -> one.doubt().stream()).distinct().forEach(remarks::add);
+    return new Notices(warnings, remarks);
   }
 
   /** The right to change a subresource, such as the scale, is not enough for that. */

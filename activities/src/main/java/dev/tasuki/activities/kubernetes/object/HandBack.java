@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * value.
  *
  * <p>The change itself erases what Helm owned. That is therefore noted before the first request,
- * and goes with the heartbeats to the attempt that follows a lost one.
+ * and goes with the heartbeats to the attempt that follows a lost one. So does the advice for a
+ * release that Helm merges without regard to ownership.
  */
 final class HandBack {
   private static final Logger LOG = LoggerFactory.getLogger(HandBack.class);
@@ -41,13 +42,21 @@ final class HandBack {
   private final KubernetesClients clients;
   private final Attempt attempt;
   private final Supplier<ChangedFields> changes;
+  private final Function<GenericKubernetesResource, List<Text>> advising;
   private final Set<String> helmOwned;
+  private List<Text> advice;
   private boolean noted;
 
-  HandBack(KubernetesClients clients, Attempt attempt, Supplier<ChangedFields> changes) {
+  HandBack(
+      KubernetesClients clients,
+      Attempt attempt,
+      Supplier<ChangedFields> changes,
+      Function<GenericKubernetesResource, List<Text>> advising) {
     this.clients = clients;
     this.attempt = attempt;
     this.changes = changes;
+    this.advising = advising;
+    this.advice = attempt.advice();
     this.helmOwned = new TreeSet<>(Tree.texts(attempt.lastProgress(), NOTE));
   }
 
@@ -135,13 +144,19 @@ final class HandBack {
     }
 
     private void note() {
-      new OneObject(clients, attempt, changes.get().place())
-          .find()
-          .flatMap(HelmFields::of)
-          .ifPresent(fields -> helmOwned.addAll(fields.digests()));
+      new OneObject(clients, attempt, changes.get().place()).find().ifPresent(this::note);
       noted = true;
-      if (!helmOwned.isEmpty()) {
+      if (!helmOwned.isEmpty() || !advice.isEmpty()) {
         progress(attempt.lastProgress());
+      }
+    }
+
+    private void note(GenericKubernetesResource found) {
+      HelmFields.of(found).ifPresent(fields -> helmOwned.addAll(fields.digests()));
+      List<Text> due = advising.apply(found);
+      // If a lost attempt has made the change, only that one could see the difference.
+      if (!due.isEmpty()) {
+        advice = due;
       }
     }
 
@@ -150,6 +165,9 @@ final class HandBack {
       Map<String, Object> all = new TreeMap<>(progress);
       if (!helmOwned.isEmpty()) {
         all.put(NOTE, helmOwned.stream().limit(MOST_NOTED).toList());
+      }
+      if (!advice.isEmpty()) {
+        all.put(ADVICE, advice);
       }
       attempt.progress(all);
     }

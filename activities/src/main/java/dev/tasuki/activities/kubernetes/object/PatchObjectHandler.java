@@ -36,6 +36,14 @@ public record PatchObjectHandler(KubernetesClients clients)
   }
 
   @Override
+  public GenericKubernetesResource rehearsed(
+      Input input, Attempt attempt, GenericKubernetesResource found) {
+    return input.subresource().isEmpty()
+        ? new OneObject(clients, attempt, place(input)).rehearseMerge(found, input.patch(), "")
+        : found;
+  }
+
+  @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     Plan plan = plan(input, attempt);
     GenericKubernetesResource found = plan.found();

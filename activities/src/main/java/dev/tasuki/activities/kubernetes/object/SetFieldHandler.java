@@ -38,6 +38,14 @@ public record SetFieldHandler(KubernetesClients clients)
   }
 
   @Override
+  public GenericKubernetesResource rehearsed(
+      Input input, Attempt attempt, GenericKubernetesResource found) {
+    ObjectPlace place = changes(input).place();
+    Map<String, Object> patch = patch(found, input.field(), value("to", input.to()), place);
+    return new OneObject(clients, attempt, place).rehearseMerge(found, patch, "");
+  }
+
+  @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     String action = contract().name();
     JsonNode from = value("from", input.from());

@@ -17,10 +17,22 @@ public final class FieldOwners {
    * @param field a JSON Pointer
    */
   public static List<JsonNode> of(JsonNode object, String field) {
+    return owners(object, field, true);
+  }
+
+  /**
+   * Those that name the field itself. A manager that has lost all entries of a list still owns the
+   * list, which looks as if it owned the list as a whole.
+   */
+  public static List<JsonNode> naming(JsonNode object, String field) {
+    return owners(object, field, false);
+  }
+
+  private static List<JsonNode> owners(JsonNode object, String field, boolean orWhole) {
     return object
         .at("/metadata/managedFields")
         .valueStream()
-        .filter(entry -> owns(entry.path("fieldsV1"), object, JsonPointer.compile(field)))
+        .filter(entry -> owns(entry.path("fieldsV1"), object, JsonPointer.compile(field), orWhole))
         .toList();
   }
 
@@ -37,19 +49,21 @@ public final class FieldOwners {
   }
 
   /** A map or list that is owned as a whole has no entries for its parts. */
-  private static boolean owns(JsonNode owned, JsonNode value, JsonPointer rest) {
+  private static boolean owns(JsonNode owned, JsonNode value, JsonPointer rest, boolean orWhole) {
     if (owned.isMissingNode() || owned.isEmpty() || rest.matches()) {
-      return !owned.isMissingNode();
+      return !owned.isMissingNode() && (orWhole || rest.matches());
     }
     if (!value.isArray()) {
       String name = rest.getMatchingProperty();
-      return owns(owned.path("f:" + name), value.path(name), rest.tail());
+      return owns(owned.path("f:" + name), value.path(name), rest.tail(), orWhole);
     }
     JsonNode item = value.path(rest.getMatchingIndex());
     return owned
         .propertyStream()
         .anyMatch(
-            entry -> isKeyOf(entry.getKey(), item) && owns(entry.getValue(), item, rest.tail()));
+            entry ->
+                isKeyOf(entry.getKey(), item)
+                    && owns(entry.getValue(), item, rest.tail(), orWhole));
   }
 
   private static boolean isKeyOf(String key, JsonNode item) {

@@ -35,6 +35,18 @@ public record RolloutHandler(KubernetesClients clients, InstantSource clock)
   }
 
   @Override
+  public GenericKubernetesResource rehearsed(
+      Input input, Attempt attempt, GenericKubernetesResource found) {
+    if (!input.op().equals("undo")) {
+      return found;
+    }
+    ObjectPlace place = place(input);
+    RolloutChange change =
+        RolloutChange.of(input, place, found, attempt, clients.reading(attempt.call()));
+    return new OneObject(clients, attempt, place).rehearseMerge(found, change.patch(), "");
+  }
+
+  @Override
   public Prepared<Output> prepare(Input input, Attempt attempt) {
     ObjectPlace place = place(input);
     OneObject workload = new OneObject(clients, attempt, place);

@@ -41,6 +41,9 @@ final class ActionResults {
             || (step.changed
                 && step.began
                 && run.memory.follows(RuleChange.RETRY_KEEPS_THE_CHANGE));
+    if (!answer.advice().isEmpty()) {
+      step.advice = answer.advice();
+    }
     step.began = true;
     step.unknown = false;
     step.cancelling = false;

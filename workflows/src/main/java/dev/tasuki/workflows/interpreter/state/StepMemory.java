@@ -70,6 +70,9 @@ public final class StepMemory {
   /** What the last answer said; only meaningful once there was one. */
   public boolean changed;
 
+  /** What users have to do as long as its change stays. It is only shown. */
+  public List<Text> advice = List.of();
+
   /** Some attempt was taken by a worker: the step may have changed something. */
   public boolean began;
 
