@@ -104,7 +104,7 @@ final class RequestedRights {
   List<String> denied() {
     return Stream.concat(
             cluster.requestedRights().entrySet().stream()
-                .filter(right -> !right.getValue() && !OPTIONAL.contains(right.getKey()))
+                .filter(right -> !right.getValue() && !isOptional(right.getKey()))
                 .map(Map.Entry::getKey),
             requests()
                 .flatMap(
@@ -114,6 +114,13 @@ final class RequestedRights {
                             .map(action -> action.action() + " as " + caller(request))))
         .distinct()
         .toList();
+  }
+
+  /** A scale also marks its workload if it may, so that a revert is noticed. */
+  private boolean isOptional(String right) {
+    return OPTIONAL.contains(right)
+        || (right.matches("patch (deployments|statefulsets)")
+            && runbook.calls().stream().anyMatch(call -> call.action().equals("kubernetes.scale")));
   }
 
   private SortedSet<String> used() {
