@@ -154,9 +154,27 @@ final class PrometheusReadsIT {
 
   @Test
   void aPrometheusThatIsDownIsNamed() {
-    assertThat(diagnose("shop", Ports.free()).unchecked())
+    List<Unread> unchecked = diagnose("shop", Ports.free()).unchecked();
+
+    assertThat(unchecked)
         .extracting(Unread::what, Unread::why)
         .containsExactly(tuple("shop/metrics", Unread.Why.FAILED));
+    assertThat(unchecked.getFirst().message())
+        .contains("cannot be reached", "--prometheus")
+        .doesNotContain("tasuki.yml");
+  }
+
+  @Test
+  void aUrlWithTheWrongPathIsNamed() {
+    MetricSource wrong =
+        MetricSources.named(
+            Optional.of("http://127.0.0.1:" + PORT + "/api/v1"), Map.of(), client, Map.of());
+
+    assertThat(diagnose("shop", wrong).unchecked())
+        .extracting(Unread::message)
+        .singleElement()
+        .asString()
+        .contains("give its address without /api/v1", "404");
   }
 
   @Test
@@ -183,8 +201,12 @@ final class PrometheusReadsIT {
   }
 
   private Diagnose.Output diagnose(String namespace, int port) {
+    return diagnose(namespace, source(port));
+  }
+
+  private Diagnose.Output diagnose(String namespace, MetricSource source) {
     return Diagnoser.of(
-        new Gatherer(client, InstantSource.fixed(NOW), source(port))
+        new Gatherer(client, InstantSource.fixed(NOW), source)
             .gather(new Diagnose.Input(namespace, "", Duration.ofHours(2))));
   }
 

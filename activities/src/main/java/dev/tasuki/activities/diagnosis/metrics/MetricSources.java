@@ -1,23 +1,15 @@
 package dev.tasuki.activities.diagnosis.metrics;
 
 import dev.tasuki.activities.outbound.SystemClient;
-import dev.tasuki.activities.outbound.Systems;
 import dev.tasuki.activities.systems.monitoring.MonitoringApis;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Unread;
-import dev.tasuki.configuration.outbound.Outbound;
-import dev.tasuki.configuration.secret.SecretReference;
-import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.configuration.systems.NamedSystem;
-import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.SystemKind;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
@@ -28,8 +20,6 @@ public final class MetricSources {
   /** A Service, as in {@code monitoring/prometheus:9090}. */
   private static final Pattern SERVICE = Pattern.compile("[-a-z0-9]+/[-a-z0-9]+:[0-9]+");
 
-  private static final String TOKEN = "TASUKI_PROMETHEUS_TOKEN";
-  private static final String USER = "TASUKI_PROMETHEUS_USER";
   private static final int CANDIDATES = 2;
 
   private MetricSources() {}
@@ -83,31 +73,7 @@ public final class MetricSources {
     if (SERVICE.matcher(address.get()).matches()) {
       return new PrometheusSource(new PrometheusInCluster(client).at(address.get(), labels));
     }
-    SortedMap<String, String> settings = new TreeMap<>(Map.of("url", address.get()));
-    labels.forEach((name, value) -> settings.put("labels." + name, value));
-    Optional.ofNullable(environment.get(USER)).ifPresent(user -> settings.put("user", user));
-    SortedMap<String, SecretReference> secrets =
-        new TreeMap<>(
-            environment.containsKey(TOKEN)
-                ? Map.of("token", new SecretReference("env:" + TOKEN))
-                : Map.of());
-    // A user's own machine is where a forwarded port is.
-    Systems systems =
-        new Systems(
-            new NamedSystems(new TreeMap<>(), true),
-            Secrets.of(environment)::find,
-            Outbound.of(environment));
-    return new PrometheusSource(
-        PrometheusApi.of(
-            MonitoringApis.NONE,
-            systems.client(
-                new NamedSystem(
-                    "prometheus",
-                    SystemKind.PROMETHEUS,
-                    List.of(),
-                    settings,
-                    secrets,
-                    List.of()))));
+    return new PrometheusSource(PrometheusAtUrl.of(address.get(), labels, environment));
   }
 
   /**
