@@ -65,7 +65,7 @@ cases:
               inputs: { stream/skip: { params: { uuid: 22222222-2222-2222-2222-222222222222, maximumRetryAttempts: 3 } } } }
   - name: a stream that falls further behind gets its retries back
     params: { skipRecords: true }
-    answers: { catchesUp: { value: 950000, points: [ { at: now+5m } ] }, inForce: {} }
+    answers: { catchesUp: { value: 950000, points: [ { at: now+5m } ] }, inForce: {}, recovered: {} }
     responders:
       - { at: stream/skip, by: hanako, approve: true }
       - { at: stream/catchesUp, by: taro, choose: undo, reason: all records fail }

@@ -2,6 +2,8 @@ test: stream-skip-track
 given:
   target: { name: prod-a }
   params: { name: orders, mapping: m-1 }
+  answers:
+    recovered: { found: true, sum: 4 }
 cases:
   - name: diagnose waits for nothing
     mode: diagnose
@@ -23,3 +25,15 @@ cases:
         - { error: denied }
     responders: [{ at: read, by: taro, choose: abort, leave: true, reason: it stays, after: 50h }]
     expect: { outcome: aborted, ran: [owner/reminders.0/remind, owner/reminders.1/remind] }
+  - name: once the function no longer fails it asks to restore the retries, and again a week after a denial
+    params: { name: orders, mapping: a1b2c3d4-5678-90ab-cdef-111122223333 }
+    answers:
+      recovered: [{ found: true, sum: 4 }, {}, { found: true, sum: 0 }]
+      inForce: { error: denied }
+      before: { eventSourceMappings: [{ uuid: a1b2c3d4-5678-90ab-cdef-111122223333, maximumRetryAttempts: 3 }] }
+      stream-skips-needlessly: { holds: true }
+    responders:
+      - { at: offers.0/restore/restore, by: hanako, approve: false, reason: not yet }
+      - { at: offers.1/restore/restore, by: hanako, approve: false, reason: not yet }
+      - { at: read, by: taro, choose: abort, leave: true, reason: it stays, after: 8d }
+    expect: { outcome: aborted, asked: [offers.0/restore/restore, offers.1/restore/restore] }

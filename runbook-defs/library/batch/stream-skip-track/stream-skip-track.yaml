@@ -4,7 +4,8 @@ category: batch
 owner: "@platform-sre"
 summary: >-
   Started by lambda-failure-recover. Ends when the event source mapping has another number of retries, or is gone. Until then it
-  reminds the owner. It changes nothing.
+  reminds the owner. Once the function has had calls and no errors for 24 hours, it starts stream-retries-restore, which asks for
+  approval. It does so at most once a week, in the first four weeks.
 target: account
 max-duration: 365d
 temporary: ${params.name} skips records of its stream that fail four times
@@ -40,4 +41,30 @@ steps:
             on-failure: hold
           - id: ended
             finish: { outcome: done, message: "The mapping ${params.mapping} has another number of retries, or is gone." }
+      - id: offers                        # it ends before Temporal's usual retention, after which a change would be refused
+        title: Offer to restore the retries
+        when: run.mode == "execute"
+        foreach: { in: [1, 2, 3, 4], as: offer }
+        timeout: 28d
+        on-timeout: continue
+        steps:
+          - { id: later, title: Wait before the next check, wait: '${offer == 1 ? duration("15m") : duration("168h")}' }
+          - id: recovered
+            title: Wait until the function has had calls and no errors for 24 hours
+            action: aws.metric
+            with: { namespace: AWS/Lambda, metric: Errors, statistic: Sum, window: 24h, period: 1h, region: "${params.region}",
+                    dimensions: { FunctionName: '${params.name.split(":")[0]}' } }
+            keep: { calm: result.found && result.sum == 0.0 }
+            until: result.calm
+            status: in the last 24 hours it has failed, or was not called
+            every: 1h
+            within: 30d
+            on-failure: continue
+          - id: restore                   # a run of its own, so that this one goes on however that ends
+            title: Ask for approval to restore the retries
+            when: state.recovered == "done"
+            run: stream-retries-restore
+            wait: false
+            with: { name: "${params.name}", mapping: "${params.mapping}", bisected: "${params.bisected}", region: "${params.region}" }
+            on-failure: continue
       - { id: owner, run: measure-remind, with: { text: "${vars.how.en}", ja: "${vars.how.ja}" } }

@@ -26,6 +26,7 @@ given:
     detectors: { detectorIds: [d1] }
     threats: {}
     stopped: {}
+    inForce: {}
     sizes: { autoScalingGroups: [ { desiredCapacity: 12, maxSize: 100 } ] }
     capped: { autoScalingGroups: [ { maxSize: 12 } ] }
 cases:
@@ -34,7 +35,7 @@ cases:
     expect: { outcome: done, ran: [], asked: [], message: "stop i-test p3.8xlarge, and leave 5 other" }
   - name: only the forgotten instance is stopped, in the region of the anomaly
     responders: [ { at: contain, by: hanako, approve: true } ]
-    expect: { outcome: done, ran: [tag, stop],
+    expect: { outcome: done, ran: [tag, stop], states: { track: done },
               inputs: { stop: { region: eu-west-1, params: { instanceIds: [i-test] } } } }
   - name: naming a production instance does not stop it
     params: { only: [i-prod] }
@@ -68,7 +69,12 @@ cases:
     params: { only: [], group: web }
     answers: { later/anomalies: { anomalies: [ { anomalyId: gpu, anomalyEndDate: "2026-01-07" } ] } }
     responders: [ { at: cap/lower, by: hanako, approve: true } ]
-    expect: { outcome: handed-over, ran: [cap/lower], inputs: { cap/lower: { params: { maxSize: 12 } } } }
+    expect: { outcome: handed-over, ran: [cap/lower], states: { cap/track: done }, inputs: { cap/lower: { params: { maxSize: 12 } } } }
+  - name: a group that was at its maximum already has no measure to track
+    params: { only: [], group: web }
+    answers: { sizes: { autoScalingGroups: [ { desiredCapacity: 12, maxSize: 12 } ] } }
+    responders: [ { at: cap/lower, by: hanako, approve: true } ]
+    expect: { outcome: done, states: { cap/track: skipped } }
   - name: an undo starts the instance, removes the tag and lifts the cap
     params: { group: web }
     answers: { stopped: { error: denied } }

@@ -112,6 +112,12 @@ act:
         action: aws.call
         with: { service: ec2, operation: StopInstances, region: "${vars.region}",
                 params: { instanceIds: "${vars.ids}" } }
+      - id: track                         # stays open until the measure has ended
+        when: run.mode == "execute"
+        run: instance-stop-track
+        wait: false
+        with: { instances: "${vars.ids}", region: "${vars.region}" }
+        on-failure: continue
       - id: stopped
         action: aws.call
         with: { service: ec2, operation: DescribeInstances, region: "${vars.region}", waiter: InstanceStopped,

@@ -30,6 +30,12 @@ steps:
         action: aws.call
         with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",
                 params: { autoScalingGroupName: "${params.group}", maxSize: "${steps.sizes.most}" } }
+  - id: track                             # stays open until the measure has ended
+    when: run.mode == "execute" && steps.sizes.desired < steps.sizes.most
+    run: group-cap-track
+    wait: false
+    with: { group: "${params.group}", cap: "${steps.sizes.desired}", earlier: "${steps.sizes.most}", region: "${params.region}" }
+    on-failure: continue
   - id: capped
     action: aws.call
     with: { service: autoscaling, operation: DescribeAutoScalingGroups, region: "${params.region}",

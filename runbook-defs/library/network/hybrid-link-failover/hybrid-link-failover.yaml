@@ -4,8 +4,9 @@ category: network
 owner: "@platform-sre"
 summary: >-
   For Direct Connect and VPN behind a Transit Gateway, where BGP does not fail over by itself. After two approvals, it
-  points up to ${limits.maxRoutes} routes of one route table at the backup. They stay there: static routes take priority over BGP, so
-  switch back manually once the link has been stable for half an hour. The return path from your site, the carrier and
+  points up to ${limits.maxRoutes} routes of one route table at the backup. They stay there: static routes take priority over BGP.
+  Once the link's alarm has been OK for half an hour, link-switch-back asks for approval to switch back; without such an alarm,
+  start it yourself. The return path from your site, the carrier and
   AWS Support cases need manual work. Pods on hybrid nodes keep running while they are cut off; do not replace those
   nodes.
 symptoms:
@@ -116,7 +117,8 @@ steps:
     run: link-switch-track
     wait: false
     with: { routeTable: "${steps.links.table}", primary: "${steps.links.primary}", backup: "${steps.links.backup}",
-            statics: "${steps.routes.static}", learnts: "${steps.routes.learnt}", region: "${params.region}" }
+            statics: "${steps.routes.static}", learnts: "${steps.routes.learnt}", alarm: "${params.alarm}", host: "${params.host}",
+            port: "${params.port}", region: "${params.region}" }
     on-failure: continue
 
   # Verify.

@@ -24,6 +24,7 @@ deregister.gate: >-
   ${vars.names.join(", ")} の登録を解除しますか？処理中のリクエストは完了でき、負荷はほかのターゲットに移ります。
   解除したターゲットは、Auto Scaling グループや ECS サービスが置き換えることがあります。${steps.lb.finding.ja}
 register.title: ターゲットを再登録
+tracks.title: 登録を解除したターゲットを追跡
 calm.title: エラー率が平常に戻るまで確認
 calm.status: ${result.finding.ja}
 done.message: 現在のエラー率は ${steps.calm.errorPercent} % です。${vars.names.join(", ")} は登録解除のままです。ログを確認してから置き換えるか、aws elbv2 register-targets で再登録してください。

@@ -9,6 +9,8 @@ given:
       measured: true
       errorPercent: 24
     before: {}
+    inForce: {}
+    instance: {}
     calm: [ { measured: true, errorPercent: 12 }, { measured: true, errorPercent: 0.2 } ]
   responders: [ { at: deregister, by: hanako, approve: true } ]
 cases:
@@ -20,6 +22,7 @@ cases:
     expect:
       outcome: done
       ran: [deregister]
+      states: { tracks.0/track: done }
       message: 0.2 % of requests fail now
       inputs: { deregister: { params: { targets: [ { id: i-0a, port: 8080 } ] } } }
   - name: no data is no recovery, and an undo registers the target again

@@ -78,6 +78,16 @@ act:
           operation: RegisterTargets
           region: ${params.region}
           params: { targetGroupArn: "${steps.lb.targetGroup}", targets: '${steps.lb.outliers.map(t, {"id": t.id, "port": t.port})}' }
+  - id: tracks
+    title: Track the deregistered targets
+    when: run.mode == "execute"
+    foreach: { in: steps.lb.outliers, as: outlier }
+    steps:
+      - id: track                         # stays open until the measure has ended
+        run: target-removal-track
+        wait: false
+        with: { targetGroup: "${steps.lb.targetGroup}", id: "${outlier.id}", port: "${outlier.port}", region: "${params.region}" }
+        on-failure: continue
 
 verify:
   - id: calm

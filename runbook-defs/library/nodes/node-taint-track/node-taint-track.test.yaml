@@ -2,6 +2,8 @@ test: node-taint-track
 given:
   target: { name: prod-a }
   params: { node: n1 }
+  answers:
+    recovered: [{ ready: false, readySince: now-1h }, { ready: true, readySince: now-5m }, { error: not-found }]
 cases:
   - name: diagnose waits for nothing
     mode: diagnose
@@ -23,3 +25,13 @@ cases:
         - { error: denied }
     responders: [{ at: read, by: taro, choose: abort, leave: true, reason: it stays, after: 50h }]
     expect: { outcome: aborted, ran: [owner/reminders.0/remind, owner/reminders.1/remind] }
+  - name: once the node is steadily Ready it asks to remove the taint, and goes on after a denial
+    answers:
+      inForce: { error: denied }
+      recovered: { ready: true, readySince: now-1h }
+      node-is-repaired: { holds: true }
+      before: { spec: { taints: [{ key: node.kubernetes.io/out-of-service, value: nodeshutdown, effect: NoExecute }] } }
+    responders:
+      - { at: offers.0/restore/untaint, by: hanako, approve: false, reason: it is to be replaced }
+      - { at: read, by: taro, choose: abort, leave: true, reason: it stays, after: 25h }
+    expect: { outcome: aborted, asked: [offers.0/restore/untaint], ran: [owner/reminders.0/remind] }

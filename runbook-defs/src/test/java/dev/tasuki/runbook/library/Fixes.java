@@ -2,20 +2,22 @@ package dev.tasuki.runbook.library;
 
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runbook.check.CheckedRunbook;
+import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.plan.HighestRisk;
 
 /** Tells the runbooks that change a system from those that do not. */
 final class Fixes {
   private Fixes() {}
 
-  /** False for one that only reads, and for one that only reminds of a temporary measure. */
+  /** False for one that only reads, and for one that only tracks a temporary measure. */
   static boolean is(CheckedRunbook runbook) {
-    return HighestRisk.of(runbook.pin()) != Risk.READ && !onlyReminds(runbook);
+    return HighestRisk.of(runbook.pin()) != Risk.READ && !onlyTracks(runbook);
   }
 
-  private static boolean onlyReminds(CheckedRunbook runbook) {
-    return runbook.definition().temporary().isPresent()
-        && runbook.calls().stream()
-            .allMatch(call -> call.action().equals("people.notify") || call.risk() == Risk.READ);
+  /** It asks for no approval itself. A runbook that it starts to end the measure is a fix. */
+  private static boolean onlyTracks(CheckedRunbook runbook) {
+    return runbook.definition().id().endsWith("-track")
+        && Outline.of(runbook.definition()).placedSteps().stream()
+            .allMatch(placed -> placed.step().cover().gate().isEmpty());
   }
 }

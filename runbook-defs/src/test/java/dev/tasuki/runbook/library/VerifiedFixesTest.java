@@ -53,6 +53,8 @@ final class VerifiedFixesTest {
           entry("namespace-cost-cap", "It limits cost."),
           entry("node-replace", "It replaces a node."),
           entry("node-retire", "It removes a node that still works."),
+          entry("node-taint-remove", "It ends a temporary measure."),
+          entry("node-taint-track", "It starts the end of a temporary measure."),
           entry("spot-shortage-fallback", "It changes which instances may be launched."));
 
   @Test
