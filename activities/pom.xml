@@ -11,6 +11,10 @@
   <artifactId>activities</artifactId>
   <description>The hands: one class per action, in packages by system.</description>
 
+  <properties>
+    <test.forks>2</test.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.tasuki</groupId>

@@ -12,6 +12,7 @@
   <description>Tests over everything, on a real Temporal server.</description>
 
   <properties>
+    <test.forks>2</test.forks>
     <!-- Each has a sandbox. With the one JVM of activities-tests beside them, two cores are full. -->
     <it.forks>3</it.forks>
   </properties>
