@@ -128,7 +128,7 @@ missing-configmap:
     - deploy: {}
     - ready
     - deploy: { container: { envFrom: [{ configMapRef: { name: settings-v2 } }] } }
-    - shows: CreateContainerConfigError
+    - shows: '"message":"configmap \\"settings-v2\\" not found'   # a busy kubelet first says that its cache is not ready
   findings: [{ says: ['configmap "settings-v2" not found', roll back to revision 1], never: [exit 0] }]
   fixes: [{ says: [are healthy], never: [exit 0] }]
 missing-secret:
