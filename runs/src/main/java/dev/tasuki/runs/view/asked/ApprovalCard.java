@@ -1,0 +1,186 @@
+package dev.tasuki.runs.view.asked;
+
+import static dev.tasuki.runs.view.asked.CardRow.Place.DECISION;
+import static dev.tasuki.runs.view.asked.CardRow.Place.DETAIL;
+import static dev.tasuki.runs.view.asked.CardRow.Place.SUBJECT;
+import static dev.tasuki.runs.view.asked.CardRow.Place.WARNING;
+
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
+import dev.tasuki.runs.view.StepTitles;
+import dev.tasuki.values.message.Messages;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * An open approval request, as approvers must see it.
+ *
+ * @param lead stands above the changes; where there are none, it says what an approval leads to
+ * @param changes in the order in which they would be made
+ */
+public record ApprovalCard(
+    String headline,
+    String lead,
+    List<AskedChange> changes,
+    List<Cleanup> cleanups,
+    List<CardRow> rows)
+    implements AskedCard {
+  private static final int CHIEF_EFFECTS = 3;
+
+  /**
+   * A step that the approval covers too.
+   *
+   * @param always whether it runs in any case, and not only to undo a change
+   * @param step for the technical details
+   */
+  public record Cleanup(String title, boolean always, RunView.Aside step) {}
+
+  /**
+   * The card of one request.
+   *
+   * @param times rewrites the times in a sentence, which are in UTC, for the reader
+   */
+  public static ApprovalCard of(
+      RunView run, RunView.Question request, Locale language, UnaryOperator<String> times) {
+    Messages messages = Messages.of(ApprovalCard.class, language);
+    boolean sameDryRun = dryRuns(request, messages).size() == 1;
+    return new ApprovalCard(
+        request.ask(),
+        messages.text(request.steps().isEmpty() ? "lead.none" : "lead"),
+        request.steps().stream()
+            .map(
+                step ->
+                    AskedChange.of(
+                        step,
+                        title(run, step.path(), step.action(), language),
+                        sameDryRun,
+                        messages,
+                        times))
+            .toList(),
+        request.asides().stream().map(aside -> cleanup(run, aside, messages)).toList(),
+        rowsOf(run, request, messages, times));
+  }
+
+  /** A new field of an approval request gets its row here. */
+  private static List<CardRow> rowsOf(
+      RunView run, RunView.Question request, Messages messages, UnaryOperator<String> times) {
+    Locale language = messages.language();
+    CardRows rows = new CardRows(messages, times);
+    rows.add(
+        WARNING,
+        "differences",
+        request.differenceTexts().stream()
+            .map(StepTitles.of(run)::in)
+            .map(it -> it.in(language, times))
+            .toList());
+    rows.add(SUBJECT, "target", run.target().name() + " · " + run.target().environment());
+    rows.add(SUBJECT, "risk", ChangeWords.risk(request.risk(), language));
+    List<String> dryRuns = dryRuns(request, messages);
+    if (dryRuns.size() == 1) {
+      rows.add(SUBJECT, "dry-run", dryRuns);
+    }
+    rows.add(DECISION, "needs", ChangeWords.approvers(request.approvals(), language));
+    rows.add(DECISION, "excluded", excluded(run, request, messages));
+    if (!request.approved().isEmpty()) {
+      String names = String.join(", ", request.approved());
+      rows.add(
+          DECISION,
+          "approved",
+          messages.text("approved", names, request.given(), request.approvals().size()));
+      rows.add(DECISION, "missing", ChangeWords.approvers(request.missing(), language));
+    }
+    rows.add(DECISION, "expires", request.expires());
+    if (request.escalated()) {
+      rows.add(DECISION, "escalated", messages.text("escalated"));
+    }
+    if (!request.confirm().isEmpty()) {
+      rows.add(DECISION, "confirm", messages.text("confirm", request.confirm()));
+    }
+    rows.add(DETAIL, "since", request.asked());
+    rows.add(DETAIL, "digest", messages.text("digest", digits(request), request.revision()));
+    return rows.list();
+  }
+
+  /** Enough hexadecimal digits of its digest to tell two approval requests apart. */
+  public static String digits(RunView.Question request) {
+    String digits = request.digest().substring(request.digest().indexOf(':') + 1);
+    return digits.substring(0, Math.min(12, digits.length()));
+  }
+
+  /** For a front end that has no room for all: approvers have to see the riskiest. */
+  public List<AskedChange> riskiestFirst() {
+    return riskiestFirst(changes);
+  }
+
+  /**
+   * For a notification: the first effect of each action, before the details of any. Of two changes
+   * with the same risk the later one leads, since the earlier one prepares it, as a drain prepares
+   * a termination.
+   */
+  public List<String> chiefEffects() {
+    Set<String> actions = new HashSet<>();
+    List<String> chief = new ArrayList<>();
+    List<String> details = new ArrayList<>();
+    for (AskedChange change : riskiestFirst(changes.reversed())) {
+      for (String effect : change.summary()) {
+        (actions.add(change.step().action() + " " + change.risk()) ? chief : details).add(effect);
+      }
+    }
+    return Stream.concat(chief.stream(), details.stream()).limit(CHIEF_EFFECTS).toList();
+  }
+
+  private static List<AskedChange> riskiestFirst(List<AskedChange> changes) {
+    return changes.stream().sorted(Comparator.comparingInt(AskedChange::rank).reversed()).toList();
+  }
+
+  private static List<String> dryRuns(RunView.Question request, Messages messages) {
+    return request.steps().stream()
+        .map(step -> ChangeWords.dryRun(step.fidelity(), messages))
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * A worker of an earlier release does not list the requester. Names with a colon are of alerts
+   * and schedules, which decide nothing anyway.
+   */
+  private static List<String> excluded(RunView run, RunView.Question request, Messages messages) {
+    List<RunView.Excluded> all =
+        request.excluded().isEmpty()
+            ? List.of(new RunView.Excluded(run.requester().name(), RunView.Excluded.REQUESTER, ""))
+            : request.excluded();
+    return all.stream()
+        .filter(one -> !one.person().contains(":"))
+        .map(one -> messages.text("excluded." + one.why(), one.person()))
+        .distinct()
+        .toList();
+  }
+
+  private static Cleanup cleanup(RunView run, RunView.Aside aside, Messages messages) {
+    boolean undoes = aside.role().equals("undo");
+    String path = undoes ? aside.path().replaceFirst("/undo(/.*)?$", "") : aside.path();
+    String title = title(run, path, aside.action(), messages.language());
+    if (undoes && !hasStep(run, path)) {
+      return new Cleanup(messages.text("cleanup.undo-by", title), false, aside);
+    }
+    return new Cleanup(
+        messages.text(undoes ? "cleanup.undo" : "cleanup.finally", title), !undoes, aside);
+  }
+
+  /** A step that the tree does not have, such as one in a loop, is called by its action. */
+  private static String title(RunView run, String path, String action, Locale language) {
+    return hasStep(run, path)
+        ? StepHeading.named(run, path, language)
+        : StepHeading.untitled("other", action, language);
+  }
+
+  private static boolean hasStep(RunView run, String path) {
+    return run.steps().stream().anyMatch(step -> step.path().equals(path));
+  }
+}

@@ -1,0 +1,105 @@
+package dev.tasuki.runs.view.asked;
+
+import static dev.tasuki.runs.view.asked.CardRow.Place.DETAIL;
+
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * One change that an approval covers.
+ *
+ * @param step for the technical details: its path, action, input and facts
+ * @param effects all that its preview has foreseen; if that is nothing, a sentence that says so
+ * @param summary the effects that change something, which make sense without the title
+ * @param tellingInput what has to stand with the effects, since they do not say what changes
+ * @param undo whether it can be undone; empty where its risk says that already
+ * @param caveat that it had less of a dry run than other changes of the request; or empty
+ */
+public record AskedChange(
+    RunView.PlannedStep step,
+    String title,
+    List<String> effects,
+    List<String> summary,
+    Map<String, Object> tellingInput,
+    String risk,
+    String undo,
+    String caveat,
+    List<CardRow> details) {
+  /** Effects that only name a call, so that its input is what says what it changes. */
+  private static final List<String> CALLS = List.of("aws.calls", "ssm.command");
+
+  static AskedChange of(
+      RunView.PlannedStep step,
+      String title,
+      boolean sameDryRun,
+      Messages messages,
+      UnaryOperator<String> times) {
+    Locale language = messages.language();
+    List<String> effects = step.effectTexts().stream().map(it -> it.in(language, times)).toList();
+    List<String> summary =
+        step.effectTexts().stream()
+            .filter(it -> !isRemark(it))
+            .map(it -> it.in(language, times))
+            .toList();
+    String dryRun = ChangeWords.dryRun(step.fidelity(), messages);
+    CardRows details = new CardRows(messages, times);
+    details.add(DETAIL, "action", step.action());
+    if (ChangeWords.canBeUndone(step.undoText())) {
+      details.add(DETAIL, "undo", step.undoText().in(language));
+    }
+    if (!sameDryRun) {
+      details.add(DETAIL, "dry-run", dryRun);
+    }
+    return new AskedChange(
+        step,
+        title,
+        effects.isEmpty() ? List.of(messages.text("unforeseen")) : effects,
+        summary.isEmpty() ? List.of(messages.text("unforeseen.titled", title)) : summary,
+        summary.isEmpty() ? step.input() : sentByCall(step),
+        ChangeWords.risk(step.risk(), language),
+        ChangeWords.riskTellsUndo(step.risk(), step.undoText())
+            ? ""
+            : ChangeWords.undo(step.undoText(), language),
+        sameDryRun || step.fidelity().equals("full")
+            ? ""
+            : messages.text("row.dry-run") + ": " + dryRun,
+        details.list());
+  }
+
+  /** Its risk, and whether it can be undone. */
+  public String riskAndUndo() {
+    return undo.isEmpty() ? risk : risk + " · " + undo;
+  }
+
+  /** Higher for a higher risk. */
+  public int rank() {
+    return ChangeWords.rank(step.risk());
+  }
+
+  private static boolean isRemark(Text effect) {
+    return effect.equals(Text.of("drain.cordon"))
+        || effect.argumentOf("drain.leaves", 1).isPresent();
+  }
+
+  /** The effect of a call to AWS has named its service, operation and region already. */
+  private static Map<String, Object> sentByCall(RunView.PlannedStep step) {
+    if (hasEffect(step, "aws.calls")
+        && step.input().get("params") instanceof Map<?, ?> params
+        && !params.isEmpty()) {
+      Map<String, Object> named = new TreeMap<>();
+      params.forEach((name, value) -> named.put(String.valueOf(name), value));
+      return named;
+    }
+    return CALLS.stream().anyMatch(key -> hasEffect(step, key)) ? step.input() : Map.of();
+  }
+
+  private static boolean hasEffect(RunView.PlannedStep step, String key) {
+    return step.effectTexts().stream().anyMatch(it -> it.argumentOf(key, 0).isPresent());
+  }
+}

@@ -1,0 +1,57 @@
+package dev.tasuki.runs.view.asked;
+
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
+import dev.tasuki.runs.view.StepTitles;
+import dev.tasuki.values.message.Messages;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+
+/**
+ * A step that waits for a responder's order.
+ *
+ * @param headline the title of the step
+ * @param ways on that are offered
+ */
+public record HeldCard(String headline, String why, List<Way> ways, List<CardRow> rows)
+    implements AskedCard {
+  /** Of a change whose outcome is unknown, these ways on say what has happened. */
+  private static final List<String> ANSWERS = List.of("retry", "skip", "done");
+
+  /**
+   * One way on.
+   *
+   * @param word as in its command
+   * @param label for a button
+   * @param meaning a sentence
+   */
+  public record Way(String word, String label, String meaning) {
+    public static Way of(RunView.Held held, String word, Locale language) {
+      Messages messages = Messages.of(HeldCard.class, language);
+      String key = (held.unknown() && ANSWERS.contains(word) ? "way.unknown." : "way.") + word;
+      return new Way(word, messages.text("button." + key), messages.text(key));
+    }
+  }
+
+  /**
+   * The card of one held step.
+   *
+   * @param times rewrites the times in a sentence, which are in UTC, for the reader
+   */
+  public static HeldCard of(
+      RunView run, RunView.Held held, Locale language, UnaryOperator<String> times) {
+    Messages messages = Messages.of(HeldCard.class, language);
+    CardRows rows = new CardRows(messages, times);
+    if (held.unknown()) {
+      rows.add(CardRow.Place.WARNING, "unknown", messages.text("unknown"));
+    }
+    rows.add(CardRow.Place.DETAIL, "since", held.since());
+    rows.add(CardRow.Place.DETAIL, "code", held.code());
+    return new HeldCard(
+        StepHeading.named(run, held.path(), language),
+        StepTitles.of(run).in(held.whyText()).in(language, times),
+        held.ways().stream().map(word -> Way.of(held, word, language)).toList(),
+        rows.list());
+  }
+}
