@@ -28,7 +28,7 @@
     <div class="pairs">
       @template.status.switches(visit = visit, page = page)
       @template.status.limits(visit = visit, page = page)
-      @template.status.duty(words = words, page = page)
+      @template.status.duty(visit = visit, page = page)
     </div>
     <section class="card">
       <h2>${words.text("status.readiness")}</h2>

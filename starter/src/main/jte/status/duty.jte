@@ -1,15 +1,19 @@
 @import dev.tasuki.starter.console.PagePaths
-@import dev.tasuki.starter.console.PageWords
+@import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.status.StatusPage
 @import java.util.Locale
-@param PageWords words
+@param Visit visit
 @param StatusPage page
+!{var words = visit.words(); var forms = page.forms();}
 <section class="card">
   <h2>${words.text("status.on-call")}</h2>
   @template.parts.unknown(words = words, reading = page.onCall())
   @for(var all : page.onCall().value().stream().toList())
     @for(var schedule : all)
-      <div class="row"><div class="grow">@for(var line : schedule.lines())<p>${words.said(line)}</p>@endfor</div></div>
+      <div class="row wraps">
+        <div class="grow">@for(var line : schedule.lines())<p>${words.said(line)}</p>@endfor</div>
+        @template.parts.actions(visit = visit, forms = forms.shifts(schedule))
+      </div>
     @else
       <p class="row muted">${words.text("status.on-call.none")}</p>
     @endfor
@@ -20,7 +24,7 @@
   @template.parts.unknown(words = words, reading = page.schedules())
   @for(var all : page.schedules().value().stream().toList())
     @for(var schedule : all)
-      <div class="row">
+      <div class="row wraps">
         <div class="grow">
           @if(schedule.runbook().isEmpty())<strong>${words.text("status.readiness")}</strong>@else<a class="title" href="${PagePaths.runbook(schedule.runbook())}">${schedule.runbook()} · ${schedule.target()}</a>@endif
           <p class="muted facts">
@@ -30,6 +34,7 @@
           </p>
           @if(!schedule.note().isEmpty())<p class="muted">${schedule.note()}</p>@endif
         </div>
+        @template.parts.actions(visit = visit, forms = forms.turn(schedule))
       </div>
     @else
       <p class="row muted">${words.text("status.schedules.none")}</p>

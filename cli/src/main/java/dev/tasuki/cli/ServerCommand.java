@@ -1,6 +1,7 @@
 package dev.tasuki.cli;
 
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Sentences;
@@ -70,6 +71,13 @@ public abstract class ServerCommand extends OutputCommand {
       return base;
     } catch (URISyntaxException e) {
       throw new CliException(ExitCode.WRONG_USAGE, text("server.invalid", address), e);
+    }
+  }
+
+  /** Refuses a command that needs a reason and has none, before anything is sent. */
+  public final void checkReason(UserCommand command, String reason) {
+    if (command.needsReason() && reason.isBlank()) {
+      throw wrongUsage("reason.missing", command.words());
     }
   }
 

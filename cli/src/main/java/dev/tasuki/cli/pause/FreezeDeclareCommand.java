@@ -1,6 +1,7 @@
 package dev.tasuki.cli.pause;
 
 import dev.tasuki.protocol.api.FreezeRequest;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.values.type.MomentText;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,9 +38,7 @@ final class FreezeDeclareCommand extends FreezeOrder {
 
   @Override
   FreezeRequest order() {
-    if (reason.isBlank()) {
-      throw wrongUsage("reason.missing", "declare");
-    }
+    checkReason(UserCommand.DECLARE_FREEZE, reason);
     return new FreezeRequest(
         "declare",
         name,

@@ -1,5 +1,6 @@
 package dev.tasuki.cli.pause;
 
+import dev.tasuki.protocol.command.UserCommand;
 import picocli.CommandLine.Command;
 
 @Command(
@@ -7,12 +8,7 @@ import picocli.CommandLine.Command;
     description = "Resumes what was paused. Resuming everything needs two users.")
 public final class ResumeCommand extends SwitchCommand {
   @Override
-  String action() {
-    return "resume";
-  }
-
-  @Override
-  boolean needsReason() {
-    return false;
+  UserCommand command() {
+    return UserCommand.RESUME;
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.cli.pause;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.protocol.command.UserCommand;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +35,7 @@ abstract class SwitchCommand extends ServerCommand {
       description = "The reason, recorded with the pause or resume.")
   String reason = "";
 
-  abstract String action();
-
-  abstract boolean needsReason();
+  abstract UserCommand command();
 
   @Override
   public ExitCode execute() {
@@ -44,14 +43,12 @@ abstract class SwitchCommand extends ServerCommand {
     if (named != 1) {
       throw wrongUsage("switch.one");
     }
-    if (needsReason() && reason.isBlank()) {
-      throw wrongUsage("reason.missing", action());
-    }
+    checkReason(command(), reason);
     return order(
         api(),
         "switches",
         new SwitchRequest(
-            action(),
+            command().words(),
             Optional.ofNullable(run),
             Optional.ofNullable(target),
             all,

@@ -4,6 +4,7 @@ import dev.tasuki.cli.Api;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView.Held;
 import java.util.UUID;
@@ -25,9 +26,7 @@ public final class AbortCommand extends HeldStepCommand {
 
   @Override
   public ExitCode execute() {
-    if (reason.isBlank()) {
-      throw wrongUsage("reason.missing", "abort");
-    }
+    checkReason(UserCommand.ABORT, reason);
     if (undo && leave) {
       throw wrongUsage("abort.both");
     }

@@ -5,6 +5,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView.Held;
 import java.util.List;
@@ -35,9 +36,7 @@ abstract class HeldStepCommand extends OneRunCommand {
 
   @Override
   public ExitCode execute() {
-    if (wayOn() != WayOn.RETRY && reason.isBlank()) {
-      throw wrongUsage("reason.missing", wayOn().word());
-    }
+    checkReason(UserCommand.of(wayOn()), reason);
     Api api = api();
     RunPage page = page(api);
     return send(api, page.view().id(), request(page));

@@ -339,6 +339,28 @@ final class ConsoleIT {
   }
 
   @Test
+  void aMemberTakesAShiftPausesAScheduleAndDownloadsTheMetrics() {
+    Visitor taro = console.as(TARO);
+    Visitor jiro = console.as("jiro");
+
+    assertThat(jiro.post(jiro.get(STATUS).form("on-call take")).text())
+        .contains("jiro may not take a shift of desk");
+    assertThat(taro.submit(taro.get(STATUS).form("on-call take")).text())
+        .contains("desk: taro is on call");
+    assertThat(taro.submit(taro.get(STATUS).form("on-call give-back")).text())
+        .contains("desk: hanako is on call");
+
+    Form pause = await(taro, STATUS, "schedules pause").form("schedules pause");
+    Seen paused = taro.submit(pause.with("reason", "Migration"));
+    assertThat(paused.text()).contains("The schedule is paused", "taro: Migration");
+    assertThat(taro.submit(paused.form("schedules resume").with("reason", "It is over")).text())
+        .contains("starts runs again");
+
+    assertThat(taro.get("/console/incidents").html()).contains("/console/incidents/metrics.pdf");
+    assertThat(taro.get("/console/incidents/metrics.pdf").html()).startsWith("%PDF");
+  }
+
+  @Test
   @OnlyInKillMatrix
   void theKillSwitchTakesOneMemberToThrowAndTwoToLift() {
     Visitor hanako = console.as(HANAKO);
@@ -353,10 +375,12 @@ final class ConsoleIT {
         .contains("1 of 2 members have resumed");
     assertThat(taro.submit(taro.get(STATUS).form("resume")).text())
         .contains("The kill switch is off");
-    Form freeze = taro.get(STATUS).form("declare").with("name", "sale", "reason", "Year-end sale");
+    Form freeze =
+        taro.get(STATUS).form("freezes declare").with("name", "sale", "reason", "Year-end sale");
     assertThat(taro.submit(freeze).text()).contains("Year-end sale");
     inBothLanguages(taro, STATUS);
-    assertThat(taro.submit(taro.get(STATUS).form("lift")).text()).contains("There are no freezes");
+    assertThat(taro.submit(taro.get(STATUS).form("freezes lift")).text())
+        .contains("There are no freezes");
   }
 
   @Test

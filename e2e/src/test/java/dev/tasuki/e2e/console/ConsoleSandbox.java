@@ -31,6 +31,8 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
   static final String SUMMARY = "Node is not ready.";
 
   private static final DemoPerson AGENT = new DemoPerson("api:holmes", "", "token-of-holmes");
+  private static final String ON_CALL =
+      "\n  on-call: { desk: { leader: taro, rotation: { members: [hanako], from: 2026-01-05 } } }\n";
   private static final String MORE =
       """
       console: { enabled: true }
@@ -56,6 +58,8 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
         runbooks.resolve("unmeasured.yaml"), ResourceText.of(Recovery.class, "unmeasured.yaml"));
     Files.writeString(
         runbooks.resolve("proposing.yaml"), ResourceText.of(Recovery.class, "proposing.yaml"));
+    Files.writeString(
+        runbooks.resolve("yearly.yaml"), ResourceText.of(Recovery.class, "yearly.yaml"));
     Sandbox sandbox =
         Sandbox.prepare(
             new SandboxOptions(
@@ -72,7 +76,11 @@ record ConsoleSandbox(Sandbox sandbox) implements AutoCloseable {
     try {
       String own = "runbooks: [" + Json.write(runbooks.toString()) + "]";
       String shipped = wholeLibrary ? "" : "shipped: [node-replace]\n";
-      sandbox.configure(yaml -> yaml.replace("runbooks: []", own) + MORE + shipped);
+      sandbox.configure(
+          yaml ->
+              yaml.replace("runbooks: []", own).replace("\n  groups:\n", ON_CALL + "  groups:\n")
+                  + MORE
+                  + shipped);
       sandbox.startApplications();
       return new ConsoleSandbox(sandbox);
     } catch (IOException | RuntimeException e) {

@@ -9,6 +9,7 @@ import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.Links;
 import dev.tasuki.protocol.api.OpenFailure;
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
@@ -22,6 +23,7 @@ import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.FixOffer;
+import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
@@ -59,6 +61,7 @@ final class RecordingRunService implements RunService {
   volatile List<OpenRun> open = List.of();
   volatile Supplier<List<OpenFailure>> failures = List::of;
   volatile List<Pause> pauses = List.of();
+  volatile Optional<ReviewView> review = Optional.empty();
   final List<String> shown = new CopyOnWriteArrayList<>();
   volatile Runnable beforePage = () -> {};
   final List<DecisionRequest> counted = new ArrayList<>();
@@ -86,8 +89,10 @@ final class RecordingRunService implements RunService {
                 "disruptive",
                 Optional.empty(),
                 "none",
-                Text.EMPTY,
-                List.of())),
+                Text.of("none.2"),
+                List.of(),
+                List.of(),
+                false)),
         List.of(),
         List.of(),
         List.of(),
@@ -156,6 +161,20 @@ final class RecordingRunService implements RunService {
 
   @Override
   public Answer answer(Person person, String run, AnswerRequest request) {
+    return noted(request);
+  }
+
+  @Override
+  public ReviewView toReview(Person person, String run) {
+    return review.orElseThrow(
+        () ->
+            new RunbookException(
+                RunbookError.RUN_UNKNOWN, "nothing of " + run + " waits for a review"));
+  }
+
+  @Override
+  public Answer review(Person person, String run, ReviewRequest request) {
+    shown.add(run);
     return noted(request);
   }
 

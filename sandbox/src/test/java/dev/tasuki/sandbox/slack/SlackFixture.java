@@ -60,6 +60,7 @@ public final class SlackFixture implements AutoCloseable {
   public final List<PageRequest> paged = new CopyOnWriteArrayList<>();
   final RecordingRunService service = new RecordingRunService();
   public final RecordingIncidents incidents = new RecordingIncidents();
+  final RecordingStatus status = new RecordingStatus();
   final List<String> audited = new CopyOnWriteArrayList<>();
   public final SlackApi api;
   public final Announcer announcer;
@@ -104,7 +105,8 @@ public final class SlackFixture implements AutoCloseable {
                 (user, _) -> audited.add(user),
                 clock),
             service,
-            incidents);
+            incidents,
+            status);
     starter = LoopbackHttp.start(0, request -> Optional.of(enter(request)));
     slack.connect(URI.create(starter.url()));
   }

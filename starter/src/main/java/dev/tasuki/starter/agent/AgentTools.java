@@ -64,24 +64,23 @@ final class AgentTools {
     this.clock = clock;
   }
 
-  Record call(Person agent, String tool, ToolInput in) {
+  Record call(Person agent, AgentTool tool, ToolInput in) {
     return switch (tool) {
-      case "list_failures" -> FindingAnswers.Failures.of(failures.of(agent, Locale.ENGLISH));
-      case "search_runbooks" -> search(agent, in.required("query"));
-      case "describe_runbook" -> LibraryAnswers.Described.of(own(agent, in.required("runbook")));
-      case "plan" -> LibraryAnswers.Plan.of(runs.plan(agent, request(agent, in, anyMode(agent))));
-      case "diagnose" -> start(agent, in, Mode.DIAGNOSE);
-      case "propose" -> start(agent, in, Mode.EXECUTE);
-      case "get_run" -> settled(agent, runs.find(agent, in.required("run")), in, false);
-      case "list_open" -> open(agent);
-      case "get_incident" ->
+      case LIST_FAILURES -> FindingAnswers.Failures.of(failures.of(agent, Locale.ENGLISH));
+      case SEARCH_RUNBOOKS -> search(agent, in.required("query"));
+      case DESCRIBE_RUNBOOK -> LibraryAnswers.Described.of(own(agent, in.required("runbook")));
+      case PLAN -> LibraryAnswers.Plan.of(runs.plan(agent, request(agent, in, anyMode(agent))));
+      case DIAGNOSE -> start(agent, in, Mode.DIAGNOSE);
+      case PROPOSE -> start(agent, in, Mode.EXECUTE);
+      case GET_RUN -> settled(agent, runs.find(agent, in.required("run")), in, false);
+      case LIST_OPEN -> open(agent);
+      case GET_INCIDENT ->
           ObservedAnswers.Incident.of(incidents.view(agent, in.required("incident")));
-      case "add_incident_note" -> {
+      case ADD_INCIDENT_NOTE -> {
         String incident = incidents.view(agent, in.required("incident")).id();
         starts.note(agent, incident, in.required("note"));
         yield new ObservedAnswers.Noted(incident);
       }
-      default -> throw new IllegalStateException("tools.json describes a tool " + tool);
     };
   }
 

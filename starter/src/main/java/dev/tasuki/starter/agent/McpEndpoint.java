@@ -158,7 +158,10 @@ final class McpEndpoint {
     Map<String, Object> arguments = Objects.requireNonNullElse(request.arguments(), Map.of());
     try {
       Record answer =
-          tools.call((Person) context.get(AGENT), request.name(), new ToolInput(arguments));
+          tools.call(
+              (Person) context.get(AGENT),
+              AgentTool.named(request.name()),
+              new ToolInput(arguments));
       return CallToolResult.builder()
           .addTextContent(Json.write(answer))
           .structuredContent(Json.tree(answer))

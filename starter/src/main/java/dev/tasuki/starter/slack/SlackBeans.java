@@ -18,6 +18,7 @@ import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.run.RunViewers;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.slack.dialog.RunService;
+import dev.tasuki.starter.status.StatusService;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.annotation.Factory;
@@ -38,6 +39,7 @@ final class SlackBeans {
       Identities identities,
       RunService service,
       Incidents incidents,
+      StatusService status,
       Audit audit,
       Clock clock) {
     SlackEndpoint.Settings settings =
@@ -50,7 +52,10 @@ final class SlackBeans {
     return new SlackEntrance(
         configuration
             .slack()
-            .map(_ -> new SlackEndpoint(settings, service, new StarterIncidentService(incidents))));
+            .map(
+                _ ->
+                    new SlackEndpoint(
+                        settings, service, new StarterIncidentService(incidents), status)));
   }
 
   @Singleton

@@ -17,6 +17,7 @@ import dev.tasuki.starter.slack.dialog.PersonRequest;
 import dev.tasuki.starter.slack.dialog.RunService;
 import dev.tasuki.starter.slack.dialog.SlackReply;
 import dev.tasuki.starter.slack.dialog.SlackRequest;
+import dev.tasuki.starter.status.StatusService;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import java.net.URLDecoder;
@@ -74,7 +75,8 @@ public final class SlackEndpoint implements AutoCloseable {
   /** What Slack is answered. */
   public record Answer(int status, Optional<String> contentType, String body) {}
 
-  public SlackEndpoint(Settings settings, RunService service, IncidentService incidents) {
+  public SlackEndpoint(
+      Settings settings, RunService service, IncidentService incidents, StatusService status) {
     TasukiConfiguration.Slack slack = settings.slack();
     Secrets secrets = settings.secrets();
     this.settings = settings;
@@ -88,7 +90,8 @@ public final class SlackEndpoint implements AutoCloseable {
     Outbound outbound = Outbound.of(settings.configuration(), secrets);
     this.calls = new SlackCalls(slack.api(), () -> secrets.find(slack.botToken()), outbound);
     this.people = new SlackMembers(settings, calls);
-    this.dialogs = new Dialogs(service, incidents, settings.configuration(), settings.clock());
+    this.dialogs =
+        new Dialogs(service, incidents, status, settings.configuration(), settings.clock());
     this.socket =
         slack
             .appToken()

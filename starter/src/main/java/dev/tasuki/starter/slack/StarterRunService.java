@@ -4,6 +4,7 @@ import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.StartAnswer;
@@ -16,6 +17,7 @@ import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.decision.Decisions;
 import dev.tasuki.starter.failure.FixStarts;
@@ -130,6 +132,18 @@ record StarterRunService(
   @Override
   public Answer answer(Person person, String run, AnswerRequest request) {
     return decisions.answer(person, run, request);
+  }
+
+  @Override
+  public ReviewView toReview(Person person, String run) {
+    String id = runs.find(person, run);
+    viewers.check(person, id);
+    return decisions.toReview(id);
+  }
+
+  @Override
+  public Answer review(Person person, String run, ReviewRequest request) {
+    return decisions.review(person, run, request);
   }
 
   @Override

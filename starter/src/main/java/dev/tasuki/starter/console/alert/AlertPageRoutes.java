@@ -2,12 +2,13 @@ package dev.tasuki.starter.console.alert;
 
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.protocol.api.AlertEntry;
-import dev.tasuki.starter.alert.RecentAlerts;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.starter.console.ConsoleOn;
 import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
-import dev.tasuki.starter.run.RunViewers;
+import dev.tasuki.starter.console.form.Offers;
+import dev.tasuki.starter.status.StatusService;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.annotation.Controller;
@@ -23,30 +24,22 @@ import java.util.List;
 final class AlertPageRoutes {
   private static final int PAGE = 50;
   private final Visits visits;
-  private final RecentAlerts recent;
-  private final RunViewers viewers;
+  private final StatusService status;
 
-  AlertPageRoutes(Visits visits, RecentAlerts recent, RunViewers viewers) {
+  AlertPageRoutes(Visits visits, StatusService status) {
     this.visits = visits;
-    this.recent = recent;
-    this.viewers = viewers;
+    this.status = status;
   }
 
   @Get
+  @Offers(UserCommand.LIST_ALERTS)
   HttpResponse<?> show(HttpRequest<?> request) {
     return visits.show(request, this::page);
   }
 
   private PageReply page(Visit visit) {
     List<AlertEntry> entries =
-        recent
-            .list()
-            .filter(
-                entry ->
-                    viewers.mayView(visit.person(), entry.what().runbook(), entry.what().target()))
-            .skip((visit.page() - 1L) * PAGE)
-            .limit(PAGE + 1L)
-            .toList();
+        status.alerts(visit.person()).skip((visit.page() - 1L) * PAGE).limit(PAGE + 1L).toList();
     return new PageReply.Screen(
         "alerts", new AlertsPage(entries.stream().limit(PAGE).toList(), entries.size() > PAGE));
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.starter.console.form;
 
+import dev.tasuki.protocol.command.UserCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -22,6 +23,11 @@ public record ActionForm(
   /** The form with this name, which {@link FormValues#order} gives back. */
   public static ActionForm of(String order, String label) {
     return new ActionForm(label, "", "", new TreeMap<>(Map.of("do", order)), List.of());
+  }
+
+  /** The form of a command, which {@link FormValues#command} gives back. */
+  public static ActionForm of(UserCommand command, String label) {
+    return of(command.words(), label);
   }
 
   public ActionForm primary() {

@@ -3,6 +3,7 @@ package dev.tasuki.starter.console.form;
 import dev.tasuki.configuration.WebUi;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -14,6 +15,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -54,6 +56,11 @@ public record FormValues(SortedMap<String, String> values) {
   /** Which of a page's forms it is. */
   public String order() {
     return get("do");
+  }
+
+  /** The command of the form; {@code USAGE_WRONG} unless it is one of those that the page takes. */
+  public UserCommand command(Set<UserCommand> taken) {
+    return read("do", words -> UserCommand.named(words).filter(taken::contains));
   }
 
   /** The same form sent twice has the same one, and counts once. */

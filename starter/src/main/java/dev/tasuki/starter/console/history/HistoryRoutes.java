@@ -5,6 +5,7 @@ import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.api.RunSummary;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.view.FindingCard;
@@ -18,6 +19,7 @@ import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.Input;
+import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.history.HistoryPage.Listed;
 import dev.tasuki.starter.console.history.HistoryPage.RunList;
 import dev.tasuki.starter.failure.ListedViews;
@@ -94,6 +96,7 @@ final class HistoryRoutes {
   }
 
   @Get("/history")
+  @Offers(UserCommand.LIST_RUNS)
   HttpResponse<?> show(HttpRequest<?> request) {
     return visits.show(request, this::page);
   }
@@ -245,7 +248,7 @@ final class HistoryRoutes {
                     FindingCard.of(run, words.language())
                         .filter(card -> card.named() && run.changes().isEmpty())
                         .map(FindingCard::causeInOneLine)
-                        .orElseGet(() -> ShortText.of(words.said(run.result()), 200))));
+                        .orElseGet(() -> ShortText.of(words.card(run).result(), 200))));
   }
 
   private List<Input> filters(Visit visit, Instant from, Instant lastDay) {

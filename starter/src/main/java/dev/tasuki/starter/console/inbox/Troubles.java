@@ -2,6 +2,7 @@ package dev.tasuki.starter.console.inbox;
 
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.protocol.api.TemporaryMeasure;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.starter.console.Reading;
@@ -28,7 +29,7 @@ public record Troubles(
 
   /** The button that starts a fix. */
   public static ActionForm fixForm(String run, FixOffer offer) {
-    return ActionForm.of("fix", offer.title().orElse(offer.runbook()))
+    return ActionForm.of(UserCommand.FIX, offer.title().orElse(offer.runbook()))
         .primary()
         .carrying("of", run)
         .carrying("offer", offer.number());

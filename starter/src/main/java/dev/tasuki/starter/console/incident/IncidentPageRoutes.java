@@ -5,10 +5,13 @@ import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.incidents.model.IncidentCommand;
 import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.report.IncidentMetrics;
 import dev.tasuki.incidents.report.IncidentReport;
+import dev.tasuki.incidents.report.MetricsText;
 import dev.tasuki.incidents.report.ReportChart;
 import dev.tasuki.incidents.report.ReportText;
 import dev.tasuki.incidents.text.IncidentText;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.policy.IncidentRights;
 import dev.tasuki.record.Target;
@@ -20,6 +23,7 @@ import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.Input;
+import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.report.ReportPdf;
 import dev.tasuki.starter.run.ConfiguredTargets;
@@ -34,7 +38,12 @@ import io.micronaut.http.annotation.Post;
 import io.micronaut.scheduling.TaskExecutors;
 import io.micronaut.scheduling.annotation.ExecuteOn;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.IsoFields;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The pages of incidents. */
@@ -64,12 +73,14 @@ final class IncidentPageRoutes {
   }
 
   @Get
+  @Offers(UserCommand.LIST_INCIDENTS)
   HttpResponse<?> list(HttpRequest<?> request) {
     return visits.show(request, this::listing);
   }
 
   @Post
   @Consumes(MediaType.ALL)
+  @Offers(UserCommand.OPEN_INCIDENT)
   HttpResponse<?> open(HttpRequest<?> request, @Body byte[] body) {
     return visits.act(
         request,
@@ -85,17 +96,20 @@ final class IncidentPageRoutes {
   }
 
   @Get("/{id}")
+  @Offers(UserCommand.SHOW_INCIDENT)
   HttpResponse<?> show(HttpRequest<?> request, String id) {
     return visits.show(request, visit -> page(visit, id));
   }
 
   @Post("/{id}")
   @Consumes(MediaType.ALL)
+  @Offers({UserCommand.ADD_FACT, UserCommand.COMMAND_INCIDENT})
   HttpResponse<?> act(HttpRequest<?> request, String id, @Body byte[] body) {
     return visits.act(request, body, visit -> order(visit, id), visit -> page(visit, id));
   }
 
   @Get("/{id}/report")
+  @Offers(UserCommand.SHOW_REPORT)
   HttpResponse<?> showReport(HttpRequest<?> request, String id) {
     return visits.show(request, visit -> report(visit, id));
   }
@@ -121,6 +135,32 @@ final class IncidentPageRoutes {
                   incident.id(),
                   visit.words().language()));
         });
+  }
+
+  /** The metrics of the present quarter, in the installation's time zone. */
+  @Get("/metrics.pdf")
+  @Offers(UserCommand.SHOW_METRICS)
+  HttpResponse<?> metrics(HttpRequest<?> request) {
+    return visits.show(request, this::quarter);
+  }
+
+  private PageReply quarter(Visit visit) {
+    ZoneId zone = configuration.zone();
+    Locale language = visit.words().language();
+    Instant now = visit.words().now();
+    LocalDate first = LocalDate.ofInstant(now, zone).with(IsoFields.DAY_OF_QUARTER, 1);
+    IncidentMetrics metrics =
+        IncidentMetrics.of(
+            incidents.list(visit.person(), true),
+            first.atStartOfDay(zone).toInstant(),
+            first.plus(1, IsoFields.QUARTER_YEARS).atStartOfDay(zone).toInstant(),
+            now,
+            zone);
+    String name = "metrics-" + first;
+    return new PageReply.Download(
+        name + ".pdf",
+        MediaType.APPLICATION_PDF,
+        ReportPdf.of(MetricsText.of(metrics, language, zone), Optional.empty(), name, language));
   }
 
   private PageReply order(Visit visit, String id) {

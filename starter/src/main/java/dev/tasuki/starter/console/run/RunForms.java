@@ -2,6 +2,7 @@ package dev.tasuki.starter.console.run;
 
 import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.runs.signed.BreakGlass;
@@ -9,13 +10,12 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.slack.run.WaitMessage;
+import dev.tasuki.runs.view.asked.HeldCard;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.Input;
 import dev.tasuki.starter.console.form.ParameterInputs;
 import dev.tasuki.starter.text.ParameterText;
-import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
     List<ActionForm> forms = new ArrayList<>();
     if (yours) {
       ActionForm approve =
-          ActionForm.of("approve", text("approve"))
+          ActionForm.of(UserCommand.APPROVE, text("approve"))
               .primary()
               .saying(
                   question.ask()
@@ -47,12 +47,15 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
           question.confirm().isEmpty()
               ? approve
               : approve.asking(Input.line("confirm", text("approve.type", question.confirm()))));
-      forms.add(ActionForm.of("deny", text("deny")).danger().asking(reason()));
+      forms.add(
+          ActionForm.of(UserCommand.DENY, text("deny")).danger().asking(reason(UserCommand.DENY)));
     }
     if (question.confirm().isEmpty()
         && breakGlass.filter(it -> visit.person().groups().contains(it.group())).isPresent()) {
       forms.add(
-          ActionForm.of("break-glass", text("glass")).saying(text("glass.about")).asking(reason()));
+          ActionForm.of(UserCommand.BREAK_GLASS, text("glass"))
+              .saying(text("glass.about"))
+              .asking(reason(UserCommand.BREAK_GLASS)));
     }
     return forms.stream()
         .filter(_ -> may(Verb.DECIDE))
@@ -67,7 +70,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
     return Stream.of(WayOn.values())
         .filter(way -> held.ways().contains(way.word()))
         .filter(way -> way == WayOn.PASS ? may(Verb.COMMAND) : mayCommand())
-        .map(way -> about(way(held, way), held.path(), held.revision()).carrying("way", way.word()))
+        .map(way -> about(way(held, way), held.path(), held.revision()))
         .toList();
   }
 
@@ -82,7 +85,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
             .mapToObj(at -> Input.of("checkbox", TICK + (at + 1), form.checklist().get(at)))
             .toList();
     return List.of(
-        about(ActionForm.of("answer", text("answer")), form.path(), form.revision())
+        about(ActionForm.of(UserCommand.ANSWER, text("answer")), form.path(), form.revision())
             .primary()
             .asking(checklist)
             .asking(
@@ -99,7 +102,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
                 .anyMatch(gate -> visit.person().groups().contains(gate.review()));
     return yours
         ? List.of(
-            ActionForm.of("review", text("review.do"))
+            ActionForm.of(UserCommand.REVIEW, text("review.do"))
                 .primary()
                 .asking(Input.area("reason", text("review.note"))))
         : List.of();
@@ -110,24 +113,27 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
     if (may(Verb.EXECUTE) || may(Verb.ofMode(run.mode().word()))) {
       forms.add(
           run.state() == RunState.PAUSED
-              ? ActionForm.of("resume", text("resume"))
+              ? ActionForm.of(UserCommand.RESUME, text("resume"))
                   .saying(text("resume.about"))
-                  .asking(reason().optional())
-              : ActionForm.of("pause", text("pause")).saying(text("pause.about")).asking(reason()));
+                  .asking(reason(UserCommand.RESUME))
+              : ActionForm.of(UserCommand.PAUSE, text("pause"))
+                  .saying(text("pause.about"))
+                  .asking(reason(UserCommand.PAUSE)));
     }
     if (mayCommand()) {
       forms.add(
-          about(abort(ActionForm.of("command", text("stop"))).asking(reason()), "", 0)
-              .carrying("way", WayOn.ABORT.word()));
+          about(
+              abort(ActionForm.of(UserCommand.ABORT, text("stop")))
+                  .asking(reason(UserCommand.ABORT)),
+              "",
+              0));
     }
     return run.state().ended() ? List.of() : forms;
   }
 
   private ActionForm way(RunView.Held held, WayOn way) {
-    Messages buttons = Messages.of(WaitMessage.class, visit.words().language());
-    String key = WaitMessage.wayKey(held, way.word());
-    ActionForm form =
-        ActionForm.of("command", buttons.text("button." + key)).saying(buttons.text(key));
+    HeldCard.Way words = HeldCard.Way.of(held, way.word(), visit.words().language());
+    ActionForm form = ActionForm.of(UserCommand.of(way), words.label()).saying(words.meaning());
     ActionForm filled =
         switch (way) {
           case RETRY ->
@@ -139,7 +145,7 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
           case ABORT -> abort(form);
           case SKIP, UNDO, PASS, CLOSE -> form;
         };
-    return filled.asking(reason().requiredIf(way != WayOn.RETRY));
+    return filled.asking(reason(UserCommand.of(way)));
   }
 
   private Input changeable(RunView.Held held, String name) {
@@ -164,8 +170,8 @@ record RunForms(Visit visit, RunView run, Allowances allowances, Optional<BreakG
         .carrying("revision", revision);
   }
 
-  private Input reason() {
-    return Input.area("reason", text("reason"));
+  private Input reason(UserCommand command) {
+    return Input.area("reason", text("reason")).requiredIf(command.needsReason());
   }
 
   private boolean mayCommand() {

@@ -5,6 +5,7 @@ import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
@@ -19,15 +20,21 @@ import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.text.ParameterText;
 import jakarta.inject.Singleton;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Passes the forms of a run's page on to the services that the API and Slack call. */
 @Singleton
 final class RunOrders {
+  private static final Map<UserCommand, Order> ORDERS = orders();
+
   private final Runs runs;
   private final Decisions decisions;
   private final Switching switching;
@@ -40,53 +47,83 @@ final class RunOrders {
     this.temporal = temporal;
   }
 
+  private interface Order {
+    Answer send(RunOrders to, Person person, String run, FormValues form);
+  }
+
+  private static Map<UserCommand, Order> orders() {
+    Map<UserCommand, Order> orders = new EnumMap<>(UserCommand.class);
+    orders.put(UserCommand.APPROVE, RunOrders::decide);
+    orders.put(UserCommand.BREAK_GLASS, RunOrders::decide);
+    orders.put(UserCommand.DENY, RunOrders::decide);
+    orders.put(UserCommand.ANSWER, RunOrders::answer);
+    orders.put(UserCommand.REVIEW, RunOrders::review);
+    orders.put(UserCommand.PAUSE, RunOrders::turn);
+    orders.put(UserCommand.RESUME, RunOrders::turn);
+    for (WayOn way : WayOn.values()) {
+      orders.put(
+          UserCommand.of(way),
+          (to, person, run, form) -> to.decisions.command(person, run, request(form, way)));
+    }
+    return Collections.unmodifiableMap(orders);
+  }
+
+  /** The commands whose forms the page takes. */
+  static Set<UserCommand> commands() {
+    return ORDERS.keySet();
+  }
+
   Answer send(Person person, String run, FormValues form) {
     // Temporal may have forgotten the run of the page, and have another with its id.
     if (!form.get("run").isEmpty()
         && !temporal.known(person, run).firstRunId().equals(form.get("run"))) {
       throw form.wrong("run");
     }
-    return switch (form.order()) {
-      case "approve", "break-glass" ->
-          decisions.decide(person, run, decision(form, Verdict.APPROVE));
-      case "deny" -> decisions.decide(person, run, decision(form, Verdict.DENY));
-      case "command" -> decisions.command(person, run, command(form));
-      case "answer" -> decisions.answer(person, run, answer(form, runs.page(person, run).view()));
-      case "review" ->
-          decisions.review(person, run, new ReviewRequest(form.get("reason"), form.clickId()));
-      case "pause", "resume" ->
-          switching.turn(
-              person,
-              new SwitchRequest(
-                  form.order(),
-                  Optional.of(run),
-                  Optional.empty(),
-                  false,
-                  form.get("reason"),
-                  form.clickId()));
-      default -> throw form.wrong("do");
-    };
+    return Objects.requireNonNull(ORDERS.get(form.command(commands())))
+        .send(this, person, run, form);
   }
 
-  private static DecisionRequest decision(FormValues form, Verdict verdict) {
-    return new DecisionRequest(
-        form.get("step"),
-        form.number("revision"),
-        form.get("digest"),
-        verdict,
-        form.get("reason"),
-        form.clickId(),
-        form.find("confirm").map(ParameterText::narrow),
-        form.order().equals("break-glass"));
+  private Answer decide(Person person, String run, FormValues form) {
+    UserCommand command = form.command(commands());
+    return decisions.decide(
+        person,
+        run,
+        new DecisionRequest(
+            form.get("step"),
+            form.number("revision"),
+            form.get("digest"),
+            command == UserCommand.DENY ? Verdict.DENY : Verdict.APPROVE,
+            form.get("reason"),
+            form.clickId(),
+            form.find("confirm").map(ParameterText::narrow),
+            command == UserCommand.BREAK_GLASS));
   }
 
-  private static CommandRequest command(FormValues form) {
+  private Answer answer(Person person, String run, FormValues form) {
+    return decisions.answer(person, run, filledIn(form, runs.page(person, run).view()));
+  }
+
+  private Answer review(Person person, String run, FormValues form) {
+    return decisions.review(person, run, new ReviewRequest(form.get("reason"), form.clickId()));
+  }
+
+  private Answer turn(Person person, String run, FormValues form) {
+    return switching.turn(
+        person,
+        new SwitchRequest(
+            form.order(),
+            Optional.of(run),
+            Optional.empty(),
+            false,
+            form.get("reason"),
+            form.clickId()));
+  }
+
+  private static CommandRequest request(FormValues form, WayOn way) {
     return new CommandRequest(
         form.get("step"),
         form.number("revision"),
-        form.read(
-            "way",
-            word -> Stream.of(WayOn.values()).filter(way -> way.word().equals(word)).findFirst()),
+        way,
         form.get("changes").equals("undo"),
         form.get("reason"),
         form.clickId(),
@@ -95,7 +132,7 @@ final class RunOrders {
   }
 
   /** If the form is no longer open, the run says what became of it. */
-  private static AnswerRequest answer(FormValues form, RunView run) {
+  private static AnswerRequest filledIn(FormValues form, RunView run) {
     Optional<RunView.Form> open =
         run.forms().stream().filter(it -> it.path().equals(form.get("step"))).findFirst();
     List<Integer> ticked =

@@ -3,6 +3,7 @@ package dev.tasuki.starter.console.run;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.protocol.api.RunPage;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.finding.SeriesChart;
 import dev.tasuki.runs.pause.Pause;
@@ -18,6 +19,7 @@ import dev.tasuki.starter.console.PageReply;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.Visit;
 import dev.tasuki.starter.console.Visits;
+import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.inbox.FixClicks;
 import dev.tasuki.starter.console.inbox.Troubles;
 import dev.tasuki.starter.console.inbox.WaitingRuns;
@@ -85,6 +87,7 @@ final class RunPageRoutes {
   }
 
   @Get
+  @Offers(UserCommand.SHOW_RUN)
   HttpResponse<?> show(HttpRequest<?> request, String id) {
     return visits.show(request, visit -> page(visit, id));
   }

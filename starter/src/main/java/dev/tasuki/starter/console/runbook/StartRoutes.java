@@ -8,6 +8,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -24,6 +25,7 @@ import dev.tasuki.starter.console.Visits;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.Input;
+import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.form.ParameterInputs;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.library.Runbooks;
@@ -85,6 +87,7 @@ final class StartRoutes {
 
   @Post
   @Consumes(MediaType.ALL)
+  @Offers({UserCommand.PLAN, UserCommand.START})
   HttpResponse<?> act(HttpRequest<?> request, String id, @Body byte[] body) {
     return visits.act(
         request,

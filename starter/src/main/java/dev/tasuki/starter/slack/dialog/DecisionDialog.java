@@ -5,14 +5,20 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.DecisionRequest;
+import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.runs.signed.ApprovalReference;
+import dev.tasuki.runs.signed.BrokenGate;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.ReviewRecord;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
+import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import dev.tasuki.slack.run.DrillMark;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,6 +27,9 @@ import java.util.function.Function;
 record DecisionDialog(RunService service) {
   static final String BREAK_GLASS = "tasuki.break-glass";
 
+  static final String REVIEW = "tasuki.review";
+
+  private static final int MOST_GATES = 20;
   private static final String FIELD = "text";
 
   /** What a window repeats of the approval request that it answers. */
@@ -91,6 +100,57 @@ record DecisionDialog(RunService service) {
   SlackReply breakGlass(PersonRequest visit) {
     return given(
         visit, "glass", reason -> decide(visit, visit.listed(), Verdict.APPROVE, reason, ""));
+  }
+
+  /**
+   * Shows what was changed without approval. Only the window records a review, once that is read.
+   */
+  SlackReply askReview(PersonRequest visit, TypedCommand typed) {
+    typed.allow();
+    ReviewView view =
+        service.toReview(
+            visit.person(), typed.subject().orElseThrow(() -> Declined.usage("typed.review")));
+    List<String> lines =
+        new ArrayList<>(List.of(visit.text("review.about", SlackText.code(view.run(), 300))));
+    lines.addAll(
+        Lines.first(
+            view.gates().stream().map(gate -> reviewLine(visit, gate)).toList(),
+            MOST_GATES,
+            visit.texts()));
+    if (view.review().isPresent()) {
+      ReviewRecord done = view.review().get();
+      lines.add(
+          visit.text(
+              "review.done",
+              SlackText.line(done.person().name(), 100),
+              SlackText.line(done.note(), 600)));
+      return visit.window("review", Lines.sections(lines));
+    }
+    List<Block> blocks = new ArrayList<>(Lines.sections(lines));
+    blocks.add(
+        Block.Input.of(FIELD, visit.text("review.label"), InputElement.reason(typed.reason(1))));
+    return visit.form("review", REVIEW, view.run(), blocks);
+  }
+
+  private static String reviewLine(PersonRequest visit, BrokenGate gate) {
+    return visit.text(
+        "review.gate",
+        SlackText.line(gate.ask(), 600),
+        SlackText.line(gate.person(), 100),
+        SlackText.date(gate.at()),
+        SlackText.line(gate.reason(), 600));
+  }
+
+  /** A user group of Slack does not count for a review, as it does not for break-glass. */
+  SlackReply reviewed(PersonRequest visit) {
+    SlackRequest form = visit.request();
+    return given(
+        visit,
+        "review",
+        note ->
+            visit.said(
+                service.review(
+                    visit.listed(), form.value(), new ReviewRequest(note, form.clickId()))));
   }
 
   /**

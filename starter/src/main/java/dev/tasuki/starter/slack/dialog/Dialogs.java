@@ -2,17 +2,24 @@ package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.protocol.command.CommandGap;
+import dev.tasuki.protocol.command.FrontEnd;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.slack.blockkit.StartOffer;
 import dev.tasuki.slack.incident.IncidentButtons;
 import dev.tasuki.slack.run.RunButtons;
+import dev.tasuki.starter.status.StatusService;
 import dev.tasuki.values.problem.NearestName;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -20,11 +27,22 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The tables of words, buttons and forms. A new one is a line here, and a word also one in help.
+ * The tables of words, buttons and forms, by the commands that they stand for. A new one is a line
+ * here, and a word also one in help.
  */
 public final class Dialogs {
   private static final Set<String> WORDS_WITHOUT_WINDOW =
-      Set.of("help", "resume", "on-call", "oncall", "locks");
+      Set.of(
+          "help",
+          "resume",
+          "on-call",
+          "oncall",
+          "locks",
+          "freezes",
+          "breakers",
+          "schedules",
+          "alerts",
+          "drill");
   private static final Set<String> BUTTONS_WITHOUT_WINDOW =
       Set.of(ApprovalReference.APPROVE, IncidentButtons.of("acknowledge"));
 
@@ -32,12 +50,14 @@ public final class Dialogs {
       new TreeMap<>();
   private final Map<String, Function<PersonRequest, SlackReply>> buttons = new TreeMap<>();
   private final Map<String, Function<PersonRequest, SlackReply>> forms = new TreeMap<>();
+  private final Set<UserCommand> offered = EnumSet.noneOf(UserCommand.class);
   private final LoadedChoices choices;
   private final IncidentDialog incident;
 
   public Dialogs(
       RunService service,
       IncidentService incidents,
+      StatusService status,
       TasukiConfiguration configuration,
       InstantSource clock) {
     choices = new LoadedChoices(service, configuration);
@@ -56,52 +76,80 @@ public final class Dialogs {
     AnswerDialog answer = new AnswerDialog(service);
     PauseDialog pause = new PauseDialog(service);
 
-    word((visit, _) -> home.home(visit), "");
-    word((visit, _) -> SlackReply.Said.of(visit.text("help")), "help", "--help");
-    word(search::typed, "search", "runbooks");
-    word(
-        (visit, typed) ->
-            typed.words().isEmpty() ? search.typed(visit, typed) : start.typed(visit, typed),
-        "start",
-        "plan");
-    word(run::status, "status", "runs");
-    word((visit, _) -> home.mine(visit), "mine");
-    word(run::show, "show", "approve", "answer", "retry", "skip", "done", "undo", "pass");
-    word(run::deny, "deny");
-    word(pause::typed, "pause", "resume");
-    word(new OnCallDialog(service, clock)::typed, "on-call", "oncall");
-    word(held::typedStop, "stop", "abort");
-    word((visit, _) -> home.locks(visit), "locks");
-
-    buttons.put(SlackApp.ABOUT, search::aboutMessage);
-    buttons.put(RunButtons.DETAILS, run::details);
-    buttons.put(ListPage.NEXT, home::next);
-    buttons.put(RunButtons.EXECUTE, start::execute);
-    buttons.put(RunButtons.FIX, visit -> start.fix(visit, run));
-    buttons.put(StartOffer.ACTION, form::offered);
-    buttons.put(StartForm.TARGET, form::targetChosen);
-    buttons.put(ApprovalReference.APPROVE, decision::approve);
-    forms.put(SearchDialog.FORM, search::sent);
-
-    dialog(StartForm.FORM, form::reopen, start::filledIn);
-    dialog(StartDialog.PLAN, start::plan, start::confirmed);
-    dialog(ApprovalReference.APPROVE_TYPED, decision::askName, decision::named);
-    dialog(ApprovalReference.DENY, decision::askReason, decision::denied);
-    dialog(DecisionDialog.BREAK_GLASS, decision::askBreakGlass, decision::breakGlass);
-    dialog(RunButtons.ANSWER, answer::ask, answer::sent);
-    dialog(RunButtons.PAUSE, pause::askPause, pause::sent);
-    dialog(RunButtons.RESUME, pause::askResume, pause::sent);
-    dialog(RunButtons.STOP, held::askStop, held::stopped);
-    incidentDialogs(new OpeningDialog(incidents, configuration));
+    alias((visit, _) -> home.home(visit), "");
+    alias((visit, _) -> SlackReply.Said.of(visit.text("help")), "help", "--help");
+    alias((visit, _) -> home.mine(visit), "mine");
+    word(UserCommand.LIST_FAILURES, (visit, _) -> home.home(visit));
+    word(UserCommand.LIST_TEMPORARY, (visit, _) -> home.home(visit));
+    word(UserCommand.FIND_RUNBOOKS, search::typed, "search");
+    for (UserCommand command : List.of(UserCommand.START, UserCommand.PLAN)) {
+      word(
+          command,
+          (visit, typed) ->
+              typed.words().isEmpty() ? search.typed(visit, typed) : start.typed(visit, typed));
+    }
+    word(UserCommand.LIST_RUNS, run::status, "status");
+    word(UserCommand.SHOW_RUN, run::show);
+    word(UserCommand.APPROVE, run::show);
+    word(UserCommand.ANSWER, run::show);
+    word(UserCommand.DENY, run::deny);
+    word(UserCommand.REVIEW, decision::askReview);
+    word(UserCommand.PAUSE, pause::typed);
+    word(UserCommand.RESUME, pause::typed);
     for (WayOn way : WayOn.values()) {
+      word(UserCommand.of(way), way == WayOn.ABORT ? held::typedStop : run::show);
       dialog(
           RunButtons.way(way.word()),
           visit -> held.ask(visit, way),
           visit -> held.ordered(visit, way));
     }
+    alias(held::typedStop, "stop");
+    OnCallDialog onCall = new OnCallDialog(service, clock);
+    word(UserCommand.LIST_ON_CALL, onCall::typed, "oncall");
+    word(UserCommand.TAKE_SHIFT, onCall::typed);
+    word(UserCommand.GIVE_BACK_SHIFT, onCall::typed);
+    word(UserCommand.LIST_LOCKS, home::locks);
+    statusWords(new StatusDialog(status));
+
+    buttons.put(SlackApp.ABOUT, search::aboutMessage);
+    buttons.put(RunButtons.DETAILS, run::details);
+    buttons.put(ListPage.NEXT, home::next);
+    buttons.put(RunButtons.EXECUTE, start::execute);
+    button(UserCommand.FIX, RunButtons.FIX, visit -> start.fix(visit, run));
+    buttons.put(StartOffer.ACTION, form::offered);
+    buttons.put(StartForm.TARGET, form::targetChosen);
+    buttons.put(ApprovalReference.APPROVE, decision::approve);
+    forms.put(SearchDialog.FORM, search::sent);
+    forms.put(DecisionDialog.REVIEW, decision::reviewed);
+    dialog(StartForm.FORM, form::reopen, start::filledIn);
+    dialog(StartDialog.PLAN, start::plan, start::confirmed);
+    dialog(ApprovalReference.APPROVE_TYPED, decision::askName, decision::named);
+    dialog(ApprovalReference.DENY, decision::askReason, decision::denied);
+    button(UserCommand.BREAK_GLASS, DecisionDialog.BREAK_GLASS, decision::askBreakGlass);
+    forms.put(DecisionDialog.BREAK_GLASS, decision::breakGlass);
+    dialog(RunButtons.ANSWER, answer::ask, answer::sent);
+    dialog(RunButtons.PAUSE, pause::askPause, pause::sent);
+    dialog(RunButtons.RESUME, pause::askResume, pause::sent);
+    dialog(RunButtons.STOP, held::askStop, held::stopped);
+    incidentDialogs(new OpeningDialog(incidents, configuration));
+  }
+
+  private void statusWords(StatusDialog status) {
+    word(UserCommand.LIST_ALERTS, status::alerts);
+    word(UserCommand.LIST_FREEZES, status::freezes);
+    word(UserCommand.DECLARE_FREEZE, status::declare);
+    word(UserCommand.LIFT_FREEZE, status::lift);
+    word(UserCommand.LIST_BREAKERS, status::breakers);
+    word(UserCommand.CLOSE_BREAKER, status::close);
+    word(UserCommand.TAKE_LOCK, status::take);
+    word(UserCommand.LIST_SCHEDULES, status::schedules);
+    word(UserCommand.PAUSE_SCHEDULE, status::pause);
+    word(UserCommand.RESUME_SCHEDULE, status::resume);
+    word(UserCommand.SHOW_READINESS, status::readiness);
   }
 
   private void incidentDialogs(OpeningDialog opening) {
+    offered.addAll(incident.words().keySet());
     dialog(OpeningDialog.FORM, asked -> opening.ask(asked, ""), opening::sent);
     buttons.put(IncidentButtons.of("show"), asked -> incident.show(asked, asked.request().value()));
     buttons.put(
@@ -110,11 +158,15 @@ public final class Dialogs {
         IncidentButtons.of("report"), asked -> incident.report(asked, asked.request().value()));
     buttons.put(IncidentButtons.of("more"), incident::more);
     for (IncidentCommands.Form form : IncidentCommands.ALL) {
-      dialog(
-          IncidentButtons.of(form.word()),
-          asked -> incident.clicked(asked, form),
-          asked -> incident.sent(asked, form));
+      String name = IncidentButtons.of(form.word());
+      button(UserCommand.ofIncident(form.word()), name, asked -> incident.clicked(asked, form));
+      forms.put(name, asked -> incident.sent(asked, form));
     }
+  }
+
+  /** The commands that have a word or a button. */
+  public Set<UserCommand> offered() {
+    return Collections.unmodifiableSet(offered);
   }
 
   /**
@@ -155,11 +207,17 @@ public final class Dialogs {
 
   private SlackReply command(PersonRequest visit) {
     String[] line = IncidentDialog.firstWord(TypedCommand.unescaped(visit.request().value()));
+    String firstTwo = firstTwo(line);
+    Optional<CommandGap> gap = UserCommand.named(firstTwo).flatMap(FrontEnd.SLACK::gap);
+    if (gap.isPresent()) {
+      throw Declined.usage("typed.gap", firstTwo, gap.get().why(visit.language()));
+    }
     if (TypedCommand.narrow(line[0]).matches("(?i)incidents?")) {
       return incident.typed(visit, line.length > 1 ? line[1] : "");
     }
     TypedCommand typed = TypedCommand.parse(visit.request().value());
-    BiFunction<PersonRequest, TypedCommand, SlackReply> handler = words.get(typed.verb());
+    BiFunction<PersonRequest, TypedCommand, SlackReply> handler =
+        words.getOrDefault(firstTwo, words.get(typed.verb()));
     if (handler == null) {
       throw Declined.usage(
           "typed.verb",
@@ -169,11 +227,33 @@ public final class Dialogs {
     return handler.apply(visit, typed);
   }
 
+  private static String firstTwo(String[] line) {
+    String second = line.length > 1 ? " " + IncidentDialog.firstWord(line[1])[0] : "";
+    return TypedCommand.narrow(line[0] + second).toLowerCase(Locale.ROOT);
+  }
+
   private static SlackReply unknown(PersonRequest visit) {
     return new SlackReply.Refused(Declined.usage("not-ours").markup(visit.texts()));
   }
 
-  private void word(BiFunction<PersonRequest, TypedCommand, SlackReply> handler, String... names) {
+  private void word(
+      UserCommand command,
+      BiFunction<PersonRequest, TypedCommand, SlackReply> handler,
+      String... aliases) {
+    offered.add(command);
+    words.put(command.words(), handler);
+    alias(handler, aliases);
+  }
+
+  /** The button of a command that cannot be typed, or not only. */
+  private void button(
+      UserCommand command, String name, Function<PersonRequest, SlackReply> clicked) {
+    offered.add(command);
+    buttons.put(name, clicked);
+  }
+
+  /** Words that only Slack has. */
+  private void alias(BiFunction<PersonRequest, TypedCommand, SlackReply> handler, String... names) {
     Stream.of(names).forEach(name -> words.put(name, handler));
   }
 

@@ -2,9 +2,11 @@ package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.api.CommandRequest;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.asked.HeldCard;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.SlackText;
@@ -12,12 +14,12 @@ import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.RunButtons;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.slack.run.StepReference;
-import dev.tasuki.slack.run.WaitMessage;
 import dev.tasuki.values.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Orders about a held step, and the order to stop a run. */
@@ -31,15 +33,14 @@ record HeldDialog(RunService service) {
   SlackReply ask(PersonRequest visit, WayOn way) {
     RunView view = view(visit);
     RunView.Held held = held(visit, view);
-    String key = WaitMessage.wayKey(held, way.word());
+    HeldCard.Way words = HeldCard.Way.of(held, way.word(), visit.language());
+    HeldCard card = HeldCard.of(view, held, visit.language(), UnaryOperator.identity());
     List<Block> blocks =
         new ArrayList<>(
             List.of(
-                Block.Header.of(visit.runTexts().text("button." + key)),
-                about(visit, view, visit.runTexts().text(key)),
-                Block.Context.of(
-                    SlackText.line(
-                        held.path() + ": " + held.whyText().in(visit.language()), 600))));
+                Block.Header.of(words.label()),
+                about(visit, view, words.meaning()),
+                Block.Context.of(SlackText.line(card.headline() + ": " + card.why(), 600))));
     for (String name : fields(held, way)) {
       blocks.add(
           Block.Input.of(ParameterFields.idOf(name), name, InputElement.line(""))
@@ -59,7 +60,7 @@ record HeldDialog(RunService service) {
     if (way == WayOn.ABORT) {
       blocks.add(changes(visit, List.of()));
     }
-    blocks.add(visit.reason("").optionalIf(way == WayOn.RETRY));
+    blocks.add(visit.reason(UserCommand.of(way), ""));
     return visit.form("held", RunButtons.way(way.word()), visit.request().value(), blocks);
   }
 
@@ -132,7 +133,7 @@ record HeldDialog(RunService service) {
         List.of(
             about(visit, view, changed(visit, view)),
             changes(visit, chosen),
-            visit.reason(reason)));
+            visit.reason(UserCommand.ABORT, reason)));
   }
 
   /** Who decides what becomes of the changes sees them. */

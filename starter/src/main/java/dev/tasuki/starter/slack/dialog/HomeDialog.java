@@ -14,6 +14,8 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.Stopped;
+import dev.tasuki.runs.view.run.RunStatus;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
@@ -72,7 +74,10 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
         list(visit, ListPage.first(Kind.OPEN), () -> open));
   }
 
-  SlackReply locks(PersonRequest visit) {
+  SlackReply locks(PersonRequest visit, TypedCommand typed) {
+    if (!typed.words().isEmpty()) {
+      throw StatusDialog.usage(typed);
+    }
     return locks(visit, ListPage.first(Kind.LOCKS));
   }
 
@@ -218,7 +223,9 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
             held ->
                 needs.add(
                     visit.text(
-                        "home.held", SlackText.line(held.whyText().in(visit.language()), 200))));
+                        "home.held",
+                        SlackText.line(
+                            StepTitles.of(view).in(held.whyText()).in(visit.language()), 200))));
     String title = "*" + SlackText.line(view.title() + " · " + view.target().name(), 200) + "*\n";
     String lines = String.join("\n", Lines.first(needs, MOST_NEEDS, visit.texts()));
     return Optional.of(needs.isEmpty() ? List.of() : List.of(row(visit, view.id(), title + lines)));
@@ -255,7 +262,7 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
                             + "\n"
                             + String.join(
                                 " · ",
-                                state(visit, run.shownState()),
+                                state(visit, run),
                                 SlackText.line(run.requester(), 100),
                                 SlackText.date(run.started()))))
             .toList(),
@@ -263,10 +270,8 @@ record HomeDialog(RunService service, TargetLookup targets, BrokenNow broken) {
   }
 
   /** What Temporal itself ended keeps Temporal's word. */
-  static String state(PersonRequest visit, String word) {
-    return RunState.hasText(word)
-        ? visit.runTexts().text("state." + word)
-        : SlackText.line(word, 40);
+  static String state(PersonRequest visit, RunSummary run) {
+    return SlackText.line(RunStatus.of(run.shownState(), run.mode(), visit.language()).words(), 40);
   }
 
   static Block row(PersonRequest visit, String run, String markup) {

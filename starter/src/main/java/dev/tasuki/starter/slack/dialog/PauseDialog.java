@@ -1,6 +1,7 @@
 package dev.tasuki.starter.slack.dialog;
 
 import dev.tasuki.protocol.api.SwitchRequest;
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.Stopped;
@@ -12,7 +13,7 @@ import java.util.Locale;
 
 /** Pauses and resumes a run, a target or everything. Its forms carry the command as it is typed. */
 record PauseDialog(RunService service) {
-  private static final String PAUSE = "pause";
+  private static final String PAUSE = UserCommand.PAUSE.words();
 
   SlackReply typed(PersonRequest visit, TypedCommand typed) {
     typed.allow("reason", "target", "all");
@@ -41,7 +42,7 @@ record PauseDialog(RunService service) {
         List.of(
             HeldDialog.about(visit, view, SlackText.said(NowText.of(view, visit.language()), 600)),
             scope(visit, command),
-            visit.reason("").optionalIf(true)));
+            visit.reason(UserCommand.RESUME, "")));
   }
 
   SlackReply sent(PersonRequest visit) {
@@ -56,7 +57,10 @@ record PauseDialog(RunService service) {
 
   private static SlackReply pauseForm(PersonRequest visit, String command) {
     return visit.form(
-        PAUSE, RunButtons.PAUSE, command, List.of(scope(visit, command), visit.reason("")));
+        PAUSE,
+        RunButtons.PAUSE,
+        command,
+        List.of(scope(visit, command), visit.reason(UserCommand.PAUSE, "")));
   }
 
   private static Block scope(PersonRequest visit, String command) {

@@ -1,5 +1,6 @@
 package dev.tasuki.starter.slack.dialog;
 
+import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.slack.blockkit.Block;
@@ -46,6 +47,11 @@ public record PersonRequest(SlackRequest request, Person person, Person listed, 
   Block.Input reason(String initial) {
     return Block.Input.of("reason", text("reason"), InputElement.reason(initial))
         .withHint(text("reason.hint"));
+  }
+
+  /** The field for the reason of a command, which is optional unless the command needs one. */
+  Block.Input reason(UserCommand command, String initial) {
+    return reason(initial).optionalIf(!command.needsReason());
   }
 
   /** What a run answered. */

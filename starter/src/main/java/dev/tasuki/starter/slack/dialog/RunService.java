@@ -4,6 +4,7 @@ import dev.tasuki.protocol.api.AnswerRequest;
 import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.ReviewRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.StartAnswer;
@@ -16,6 +17,7 @@ import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
 import dev.tasuki.starter.lock.RunLocks;
@@ -73,6 +75,11 @@ public interface RunService {
   Answer command(Person person, String run, CommandRequest request);
 
   Answer answer(Person person, String run, AnswerRequest request);
+
+  /** What is to be reviewed of a run, which is found as by {@link #page}. */
+  ReviewView toReview(Person person, String run);
+
+  Answer review(Person person, String run, ReviewRequest request);
 
   Answer turn(Person person, SwitchRequest request);
 

@@ -1,0 +1,160 @@
+package dev.tasuki.sandbox.slack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.protocol.api.CloseRequest;
+import dev.tasuki.protocol.api.FreezeRequest;
+import dev.tasuki.protocol.api.ScheduleRequest;
+import dev.tasuki.protocol.api.TakeRequest;
+import dev.tasuki.protocol.command.FrontEnd;
+import dev.tasuki.runs.signed.BrokenGate;
+import dev.tasuki.runs.view.ReviewView;
+import dev.tasuki.starter.slack.dialog.Dialogs;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+final class SlackCommandsTest {
+  @AutoClose private final SlackFixture fixture;
+  private final Gestures alice;
+
+  SlackCommandsTest() throws IOException {
+    fixture = new SlackFixture();
+    alice = fixture.slack.as(SlackFixture.ALICE);
+  }
+
+  @Test
+  void everyCommandHasAWordOrAButtonUnlessAReasonIsStated() {
+    Dialogs dialogs =
+        new Dialogs(
+            fixture.service,
+            fixture.incidents,
+            fixture.status,
+            fixture.configuration,
+            fixture.clock);
+
+    assertThat(dialogs.offered())
+        .as("a command is offered, or else a CommandGap says why not")
+        .hasSameElementsAs(FrontEnd.SLACK.commands());
+  }
+
+  @Test
+  void aCommandThatSlackLacksIsAnsweredWithTheReason() throws Exception {
+    assertThat(told("Drill abort ひまわり", "not available")).contains("post only its abort word");
+    assertThat(told("incident metrics", "upload files"))
+        .contains("Use the console or the terminal.");
+  }
+
+  @Test
+  void eachOrderIsSentAsItWasTyped() throws Exception {
+    told(
+        "freezes declare sale --target prod-a,prod-b --until 2027-01-08T18:00+09:00 --approver @sre reason=\"Year-end sale\"",
+        "Noted 1");
+    told("Freezes LIFT sale", "Noted 2");
+    told("breakers close Node-Replace --target prod-a the rule is fixed", "Noted 3");
+    told("locks take prod-a/nodes its owner sleeps", "Noted 4");
+    told("schedules pause nightly:prod-a migration", "Noted 5");
+    told("schedules resume nightly:prod-a it is over", "Noted 6");
+
+    assertThat(fixture.status.orders)
+        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("clickId")
+        .containsExactly(
+            new FreezeRequest(
+                "declare",
+                "sale",
+                List.of("prod-a", "prod-b"),
+                List.of(),
+                Optional.of(Instant.parse("2027-01-08T09:00:00Z")),
+                List.of("@sre"),
+                "Year-end sale",
+                ""),
+            new FreezeRequest(
+                "lift", "sale", List.of(), List.of(), Optional.empty(), List.of(), "", ""),
+            new CloseRequest("node-replace", "prod-a", "the rule is fixed", ""),
+            new TakeRequest("prod-a/nodes", "its owner sleeps", ""),
+            new ScheduleRequest("nightly:prod-a", true, "migration"),
+            new ScheduleRequest("nightly:prod-a", false, "it is over"));
+  }
+
+  @Test
+  void anIncompleteOrUnclearOrderIsNotSent() throws Exception {
+    List<String> lines =
+        List.of(
+            "freezes declare sale",
+            "freezes declare sale prod-a it is the sale",
+            "freezes declare sale reason=x --until tomorrow",
+            "freezes lift",
+            "freezes lft sale",
+            "breakers close node-replace fixed",
+            "breakers close node-replace --target prod-a",
+            "locks take prod-a/nodes",
+            "locks tak prod-a/nodes now",
+            "schedules pause nightly",
+            "schedules readiness now",
+            "alerts test");
+    for (String line : lines) {
+      alice.command(line);
+      var _ = fixture.told(SlackFixture.ALICE, lines.indexOf(line) + 1);
+      assertThat(fixture.slack.ephemeral(SlackFixture.ALICE).getLast().text())
+          .as(line)
+          .contains("Refused: type", "`/runbook " + line.substring(0, line.indexOf(' ')) + "`");
+    }
+    assertThat(fixture.status.orders).isEmpty();
+  }
+
+  @Test
+  void anOrderIsJudgedByWhoTypedIt() throws Exception {
+    Gestures bob = fixture.slack.as(SlackFixture.BOB);
+    bob.command("freezes lift sale");
+
+    assertThat(bob.awaitTold("Refused").text()).contains("bob may not execute");
+  }
+
+  @Test
+  void theListsAreEscapedAndBounded() throws Exception {
+    assertThat(told("freezes", "sale")).contains("`sale` · on · prod-a", "bob", "&lt;!channel&gt;");
+    assertThat(told("breakers", "came back 3 times")).contains("`node-replace` · prod-a");
+    assertThat(told("schedules", "nightly:prod-a")).contains("active · `0 3 * * *` Asia/Tokyo");
+    assertThat(told("schedules readiness", "4 of 4")).contains("nodes may not be patched");
+    assertThat(told("alerts", "DiskFull0"))
+        .contains("started nothing", "2 times")
+        .endsWith("and 5 more");
+  }
+
+  @Test
+  void aReviewIsRecordedOnlyFromTheWindowThatShowsWhatWasPassed() throws Exception {
+    BrokenGate gate =
+        new BrokenGate(
+            Views.RUN,
+            "first",
+            "node-replace",
+            "replace",
+            "Replace n1?",
+            "bob",
+            "Nobody answered",
+            "@sre-oncall",
+            fixture.clock.instant());
+    fixture.service.review =
+        Optional.of(new ReviewView(Views.RUN, List.of(gate), Optional.empty()));
+
+    alice.command("review 7f3 It was needed");
+    assertThat(alice.awaitWindow("Replace n1?").json().toString())
+        .contains("bob", "Nobody answered");
+    assertThat(fixture.service.orders).isEmpty();
+
+    alice.submit();
+    alice.awaitTold("Noted 1");
+    assertThat(fixture.service.shown).containsExactly(Views.RUN);
+    assertThat(fixture.service.orders)
+        .singleElement()
+        .hasFieldOrPropertyWithValue("note", "It was needed");
+  }
+
+  private String told(String line, String awaited) throws InterruptedException {
+    alice.command(line);
+    return alice.awaitTold(awaited).text();
+  }
+}

@@ -1,0 +1,38 @@
+package dev.tasuki.starter.agent;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.io.Resources;
+import dev.tasuki.protocol.command.FrontEnd;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class AgentCommandsTest {
+  private final List<AgentTool> described;
+
+  AgentCommandsTest() throws IOException {
+    String file = Resources.toString(Resources.getResource(McpEndpoint.class, "tools.json"), UTF_8);
+    described =
+        Json.read(file, JsonNode.class)
+            .path("tools")
+            .valueStream()
+            .map(tool -> AgentTool.named(tool.path("name").asText()))
+            .toList();
+  }
+
+  @Test
+  void everyToolIsDescribedToAgents() {
+    assertThat(described).containsExactlyInAnyOrder(AgentTool.values());
+  }
+
+  @Test
+  void everyCommandHasAToolUnlessAReasonIsStated() {
+    assertThat(described.stream().flatMap(tool -> tool.commands().stream()))
+        .as("a command is offered, or else a CommandGap says why not")
+        .hasSameElementsAs(FrontEnd.MCP.commands());
+  }
+}

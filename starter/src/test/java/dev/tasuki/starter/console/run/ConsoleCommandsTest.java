@@ -1,0 +1,273 @@
+package dev.tasuki.starter.console.run;
+
+import dev.tasuki.configuration.TasukiConfiguration.Allowance;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.tasuki.protocol.api.FreezeView;
+import dev.tasuki.protocol.api.LockSummary;
+import dev.tasuki.protocol.api.ScheduleSummary;
+import dev.tasuki.protocol.command.FrontEnd;
+import dev.tasuki.protocol.command.UserCommand;
+import dev.tasuki.protocol.oncall.OnCallView;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.breaker.Breaker;
+import dev.tasuki.runs.oncall.Shift;
+import dev.tasuki.runs.signed.BreakGlass;
+import dev.tasuki.runs.signed.BrokenGate;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.signed.SwitchScope;
+import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.runs.view.ReviewView;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.starter.console.PageWords;
+import dev.tasuki.starter.console.Visit;
+import dev.tasuki.starter.console.Visits;
+import dev.tasuki.starter.console.form.ActionForm;
+import dev.tasuki.starter.console.form.FormValues;
+import dev.tasuki.starter.console.form.Offers;
+import dev.tasuki.starter.console.status.StatusForms;
+import dev.tasuki.starter.console.status.StatusOrders;
+import dev.tasuki.values.message.Text;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class ConsoleCommandsTest {
+  private static final Instant NOW = Instant.parse("2026-11-22T03:00:00Z");
+  private static final List<String> SRE = List.of("@sre");
+
+  @Test
+  void everyCommandHasAPageOrAFormUnlessAReasonIsStated() {
+    Set<UserCommand> offered = EnumSet.copyOf(RunOrders.commands());
+    offered.addAll(StatusOrders.commands());
+    new ClassFileImporter()
+        .importPackagesOf(Visits.class).stream()
+            .flatMap(type -> type.getMethods().stream())
+            .filter(route -> route.isAnnotatedWith(Get.class) || route.isAnnotatedWith(Post.class))
+            .flatMap(route -> route.tryGetAnnotationOfType(Offers.class).stream())
+            .forEach(offers -> offered.addAll(List.of(offers.value())));
+
+    assertThat(offered)
+        .as("a command is offered, or else a CommandGap says why not")
+        .hasSameElementsAs(FrontEnd.CONSOLE.commands());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en", "ja"})
+  void theRunPageHasAFormForEachCommandThatItTakes(Locale language) {
+    RunForms forms = runForms(language, RunState.HELD);
+    List<String> ways = Stream.of(WayOn.values()).map(WayOn::word).toList();
+    BrokenGate broken =
+        new BrokenGate("run", "first", "drain", "gate", "Drain?", "aiko", "Down", "@sre", NOW);
+
+    assertFormsOf(
+        RunOrders.commands(),
+        List.of(
+            forms.of(
+                new RunView.Question(
+                    "gate",
+                    1,
+                    "sha256:1",
+                    "Drain?",
+                    "disruptive",
+                    List.of(),
+                    List.of(SRE),
+                    List.of(),
+                    List.of(),
+                    NOW,
+                    NOW,
+                    0,
+                    false,
+                    "",
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of()),
+                true),
+            forms.of(
+                new RunView.Held(
+                    "drain",
+                    1,
+                    "Refused",
+                    "",
+                    false,
+                    ways,
+                    NOW,
+                    "",
+                    new TreeMap<>(),
+                    List.of(),
+                    List.of(),
+                    false,
+                    Text.EMPTY)),
+            forms.of(
+                new RunView.Form(
+                    "ask",
+                    1,
+                    "How many?",
+                    SRE,
+                    List.of(),
+                    List.of(),
+                    NOW,
+                    Optional.empty(),
+                    Text.EMPTY)),
+            forms.of(new ReviewView("run", List.of(broken), Optional.empty())),
+            forms.controls(),
+            runForms(language, RunState.PAUSED).controls()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en", "ja"})
+  void theStatusPageHasAFormForEachCommandThatItTakes(Locale language) {
+    StatusForms forms = new StatusForms(visit(language), true, List.of("prod-a"));
+    LockSummary.Standing waiting = new LockSummary.Standing("run", "drain", NOW, "", Text.EMPTY);
+
+    assertFormsOf(
+        StatusOrders.commands(),
+        List.of(
+            forms.killSwitch(),
+            forms.pauseTarget(),
+            forms.resume(SwitchScope.TARGET, "prod-a"),
+            forms.declareFreeze(),
+            forms.lift(
+                new FreezeView(
+                    "sale",
+                    "",
+                    true,
+                    Optional.empty(),
+                    List.of(),
+                    List.of(),
+                    "Sale",
+                    Optional.of("ben"))),
+            forms.close(
+                new Breaker(
+                    "prod-a",
+                    "drain",
+                    Breaker.Kind.LOOP,
+                    NOW,
+                    Optional.empty(),
+                    3,
+                    List.of(),
+                    "",
+                    "",
+                    1,
+                    NOW,
+                    Duration.ofHours(1))),
+            forms.take(
+                new LockSummary(
+                    "prod-a/nodes",
+                    Optional.empty(),
+                    List.of(),
+                    List.of(waiting),
+                    Optional.empty())),
+            forms.shifts(
+                new OnCallView(
+                    "incident",
+                    List.of("ben"),
+                    List.of(),
+                    Optional.empty(),
+                    List.of(new Shift("ben", NOW, NOW.plusSeconds(60))),
+                    List.of())),
+            forms.turn(schedule(ScheduleSummary.State.ACTIVE)),
+            forms.turn(schedule(ScheduleSummary.State.PAUSED))));
+  }
+
+  private static void assertFormsOf(Set<UserCommand> taken, List<List<ActionForm>> shown) {
+    List<ActionForm> forms = shown.stream().flatMap(List::stream).toList();
+    assertThat(forms)
+        .extracting(form -> new FormValues(form.hidden()).command(taken))
+        .hasSameElementsAs(taken);
+    for (ActionForm form : forms) {
+      assertThat(
+              form.inputs().stream()
+                  .anyMatch(input -> input.name().equals("reason") && input.required()))
+          .as("whether %s asks for a reason", form.hidden())
+          .isEqualTo(new FormValues(form.hidden()).command(taken).needsReason());
+    }
+  }
+
+  private static ScheduleSummary schedule(ScheduleSummary.State state) {
+    return new ScheduleSummary(
+        "nightly",
+        "drain",
+        "prod-a",
+        "diagnose",
+        "0 3 * * *",
+        "UTC",
+        state,
+        "",
+        Optional.empty(),
+        0,
+        0);
+  }
+
+  private static Visit visit(Locale language) {
+    return new Visit(
+        new Person("ben", SRE),
+        new PageWords(language, ZoneOffset.UTC, NOW),
+        "/",
+        FormValues.NONE,
+        FormValues.NONE,
+        "",
+        Optional.empty());
+  }
+
+  private static RunForms runForms(Locale language, RunState state) {
+    RunView run =
+        new RunView(
+            "run",
+            "first",
+            "drain",
+            "Drain",
+            "",
+            Target.none(),
+            new Person("aiko", SRE),
+            Mode.EXECUTE,
+            "",
+            new TreeMap<>(),
+            Optional.empty(),
+            NOW,
+            Optional.empty(),
+            state,
+            "",
+            List.of(),
+            "",
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            new TreeMap<>(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            Text.EMPTY,
+            Text.EMPTY,
+            List.of());
+    return new RunForms(
+        visit(language),
+        run,
+        new Allowances(List.of(new Allowance(List.of("execute"), List.of(), List.of(), SRE))),
+        Optional.of(new BreakGlass("@sre", "@sre")));
+  }
+}
