@@ -1,69 +1,53 @@
 @import dev.tasuki.runs.view.FixOffer
 @import dev.tasuki.runs.view.RunView
+@import dev.tasuki.runs.view.asked.ApprovalCard
+@import dev.tasuki.runs.view.asked.CardRow
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.form.ActionForm
-@import dev.tasuki.starter.console.run.StepRow
 @import java.util.List
 @param Visit visit
 @param RunView run
 @param RunView.Question question
 @param List<ActionForm> actions
-!{var words = visit.words();}
+!{var words = visit.words(); var card = ApprovalCard.of(run, question, words.language(), words::withLocalTimes);}
 <section class="card request waiting">
-  <header>@template.parts.icon(name = "shield")<span class="grow">${words.text("inbox.approval")}</span>@template.parts.badge(tone = Tone.ofRisk(question.risk()), label = words.risk(question.risk()))<span>${words.text("until", words.time(question.expires()))}</span></header>
+  <header>@template.parts.icon(name = "shield")<span class="grow">${words.text("inbox.approval")}</span>@template.parts.badge(tone = Tone.ofRisk(question.risk()), label = words.risk(question.risk()))</header>
   <div class="pad stack">
-    !{var ask = question.ask().split("(?<=[?] |？)", 2);}
+    !{var ask = card.headline().split("(?<=[?] |？)", 2);}
     <div><h2>${ask[0]}</h2>@if(ask.length > 1)<p>${ask[1]}</p>@endif</div>
-    @if(!question.differences().isEmpty())
-      <div class="banner held">
-        <div>
-          <strong>${words.text("approval.differences")}</strong>
-          <ul>@for(var line : question.differenceTexts())<li>${words.said(line)}</li>@endfor</ul>
-        </div>
-      </div>
-    @endif
+    @template.run.warnings(card = card)
     <ol class="effects">
-      @for(var step : question.steps())
+      @for(var change : card.changes())
         <li>
-          <p><strong>${StepRow.title(run, step.path(), words.language())}</strong> @template.parts.badge(tone = Tone.ofRisk(step.risk()), label = words.risk(step.risk()))</p>
-          @for(var effect : step.effectTexts())
-            !{var said = words.said(effect);}
-            <p class="${said.matches("(?s)[a-z]+ .*") ? "sentence" : null}">${said}</p>
-          @else
-            <p>${words.text("approval.unforeseen")}</p>
+          <p><strong>${change.title()}</strong> @template.parts.badge(tone = Tone.ofRisk(change.step().risk()), label = change.risk())</p>
+          @for(var effect : change.effects())
+            <p class="${effect.matches("(?s)[a-z]+ .*") ? "sentence" : null}">${effect}</p>
           @endfor
-          <p class="muted">${words.undo(step.undoText(), step.risk())}</p>
+          <p class="muted sentence">${change.undo()}</p>
         </li>
       @else
-        <li><p>${words.text("approval.later")}</p></li>
+        <li><p>${card.lead()}</p></li>
       @endfor
     </ol>
     <details class="more" id="details-${question.gate()}">
       <summary>${words.text("details")}</summary>
-      @for(var step : question.steps())
-        <h3>${step.path()} · ${step.action()}</h3>
-        @template.parts.values(words = words, values = step.input())
-        @if(!step.facts().isEmpty())<p class="muted">${words.text("approval.facts")}</p>@endif
-        @template.parts.values(words = words, values = step.facts())
-        <p class="muted">${words.text("approval.dry-run." + (List.of("full", "permission-only").contains(step.fidelity()) ? step.fidelity() : "none"))}</p>
+      @for(var change : card.changes())
+        <h3>${change.title()}</h3>
+        @template.run.rows(rows = change.details())
+        @template.parts.values(words = words, values = change.step().input())
+        @if(!change.step().facts().isEmpty())<p class="muted">${words.text("approval.facts")}</p>@endif
+        @template.parts.values(words = words, values = change.step().facts())
       @endfor
-      @for(var aside : question.asides())
-        <h3>${words.text(aside.role().equals("undo") ? "approval.aside.undo" : "approval.aside.finally")}: ${aside.path()} · ${aside.action()}</h3>
-        @template.parts.values(words = words, values = aside.input())
+      @for(var cleanup : card.cleanups())
+        <h3>${cleanup.title()} · ${cleanup.step().action()}</h3>
+        @template.parts.values(words = words, values = cleanup.step().input())
       @endfor
-      <p class="muted">${words.text("approval.digest", question.revision(), question.digest())}</p>
+      @template.run.rows(rows = card.rows(CardRow.Place.DETAIL))
     </details>
   </div>
   <div class="quorum">
-    <p class="muted facts">
-      <span>${words.text("approval.given", question.given(), question.approvals().size())}</span>
-      @if(!question.approved().isEmpty())<span>${words.ofRuns("step.approved", String.join(", ", question.approved()))}</span>@endif
-      <span>${words.text("approval.awaited", String.join(", ", question.awaited()))}</span>
-      @for(var one : question.excluded())
-        @if(one.person().equals(visit.person().name()))<span>${words.text("approval.excluded", words.ofRuns("excluded." + one.why(), one.person(), one.form()))}</span>@endif
-      @endfor
-    </p>
+    @template.run.rows(rows = card.rows().stream().filter(row -> row.place() != CardRow.Place.DETAIL).toList())
   </div>
   @if(!actions.isEmpty())
     <footer>@template.parts.actions(visit = visit, forms = actions, atOnce = FixOffer.isApprovedAtOnce(run, question) ? "approve" : "")</footer>

@@ -30,9 +30,7 @@ class DecisionCommandsTest {
         "POST " + ShownRun.WHOLE + "/decisions", 200, new Answer(true, "approved by aiko"));
     CommandRun run = starter.runTyping("yes", "approve", "7f3a");
     assertThat(run.code).isZero();
-    assertThat(run.out)
-        .contains("Approval request replace: Replace ip-10-0-1-7?")
-        .contains("approved by");
+    assertThat(run.out).contains("Approval request: Replace ip-10-0-1-7?").contains("approved by");
     assertThat(run.asked).hasSize(1);
     DecisionRequest sent = starter.sent(DecisionRequest.class);
     assertThat(sent.gate()).isEqualTo("replace");

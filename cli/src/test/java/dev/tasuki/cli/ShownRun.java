@@ -11,6 +11,7 @@ import dev.tasuki.runs.view.RunView.Change;
 import dev.tasuki.runs.view.RunView.Held;
 import dev.tasuki.runs.view.RunView.Question;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
@@ -48,25 +49,8 @@ final class ShownRun {
   }
 
   private static Question question() {
-    return new Question(
-        "replace",
-        2,
-        DIGEST,
-        "Replace ip-10-0-1-7?",
-        "disruptive",
-        List.of(),
-        List.of(List.of("@platform-sre")),
-        List.of(),
-        List.of(),
-        START,
-        START.plusSeconds(3600),
-        0,
-        false,
-        "",
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of());
+    return new SampleRequest("replace", 2, DIGEST, "Replace ip-10-0-1-7?", "@platform-sre", START)
+        .as(Question.class, List.of());
   }
 
   private static Change change() {

@@ -69,7 +69,7 @@ final class WebUiIT {
     page.awaitClosed();
     page.metadata();
     assertThat(page.awaitCurrent("Now: done: Every step is done."))
-        .contains("No new pods on " + run.node() + " · not undone · approved by hanako")
+        .contains("No new pods on " + run.node() + " · approved by hanako")
         .contains("Replace the instance of " + run.node() + " · no undo")
         .contains("✓ A new node is Ready in place of " + run.node());
     picture(page, "finished");
@@ -84,9 +84,9 @@ final class WebUiIT {
     page.metadata();
     assertThat(page.awaitCurrent("Approval request: Drain " + run.node()))
         .contains("waiting · Replace a node", "Wrong: KubeNodeNotReady: Node is not ready.")
-        .contains("Changed so far: nothing", "disruptive · revision 1")
-        .contains("If approved, it does", "kubernetes.drain-node", "evicts", "undo: ")
-        .contains("Waits for @sre-oncall until", "tasuki approve " + run.id() + " replace")
+        .contains("Changed so far: nothing", "Risk: disruptive", "(revision 1)")
+        .contains("If you approve", "kubernetes.drain-node", "evicts", "disruptive · ")
+        .contains("Needs: 1 of @sre-oncall", "tasuki approve " + run.id() + " replace")
         .contains("tasuki deny " + run.id() + " replace --reason …");
     picture(page, "waiting");
 
@@ -95,7 +95,7 @@ final class WebUiIT {
     run.awaitHeld();
     page.open();
     page.metadata();
-    assertThat(page.awaitCurrent("Held at assert-3"))
+    assertThat(page.awaitCurrent("Held at: "))
         .contains("Pods are still on " + run.node(), "The disruption budget web needs")
         .contains("tasuki retry " + run.id() + " assert-3")
         .contains("tasuki undo " + run.id() + " assert-3 --reason …");

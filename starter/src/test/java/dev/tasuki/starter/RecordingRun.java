@@ -14,6 +14,7 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunOperations;
@@ -22,7 +23,6 @@ import io.temporal.common.converter.EncodedValues;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.workflow.DynamicWorkflow;
 import io.temporal.workflow.Workflow;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -175,25 +175,8 @@ public final class RecordingRun implements DynamicWorkflow {
     public RunView view() {
       StartRecord start = input.orElseThrow().start().body();
       RunView.Question question =
-          new RunView.Question(
-              GATE,
-              REVISION,
-              DIGEST,
-              "Replace the node?",
-              "disruptive",
-              List.of(),
-              List.of(List.of("@sre")),
-              List.of(),
-              List.of(),
-              Instant.EPOCH,
-              Instant.EPOCH.plus(Duration.ofHours(1)),
-              0,
-              false,
-              "",
-              List.of(),
-              List.of(),
-              List.of(),
-              List.of());
+          new SampleRequest(GATE, REVISION, DIGEST, "Replace the node?", "@sre", Instant.EPOCH)
+              .as(RunView.Question.class, List.of());
       return new RunView(
           start.workflowId(),
           Workflow.getInfo().getFirstExecutionRunId(),

@@ -1,21 +1,18 @@
 package dev.tasuki.activities.webhook;
 
 import dev.tasuki.incidents.text.Bookkeeping;
-import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.FindingCard;
-import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.slack.run.ApprovalRequestMessage;
+import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.slack.run.DrillMark;
 import dev.tasuki.slack.run.FindingLines;
 import dev.tasuki.slack.run.ReminderMessage;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.slack.run.Wait;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Text;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +27,6 @@ import java.util.function.Function;
  * @param pages a run → address of its page
  */
 public record RunNotices(Locale language, ZoneId zone, Function<RunView, String> pages) {
-  private static final int MOST_EFFECTS = 6;
 
   /**
    * Those of this announcement.
@@ -40,24 +36,21 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
    */
   List<WebhookNotice> of(Announcement announcement, boolean known) {
     RunView view = announcement.view();
+    AskedNotice asked = new AskedNotice(view, language, zone);
     List<WebhookNotice> due = new ArrayList<>();
     for (RunView.Question question : view.questions()) {
       due.add(
           notice(
-              announcement, ReminderMessage.key(question), "approval", approval(view, question)));
+              announcement,
+              ReminderMessage.key(question),
+              "approval",
+              asked.of(question, why(view))));
     }
     for (Wait wait : Wait.of(view, Optional.empty())) {
       String key = wait.key() + ":" + wait.reminder(announcement.at());
       switch (wait) {
-        case Wait.Order(var held) ->
-            due.add(notice(announcement, key, "held", List.of(said(held.whyText()))));
-        case Wait.Answer(var form) ->
-            due.add(
-                notice(
-                    announcement,
-                    key,
-                    "form",
-                    List.of(said(form.promptText()), text("who", String.join(", ", form.who())))));
+        case Wait.Order(var held) -> due.add(notice(announcement, key, "held", asked.of(held)));
+        case Wait.Answer(var form) -> due.add(notice(announcement, key, "form", asked.of(form)));
         // Who paused it knows.
         case Wait.Resume _ -> {}
       }
@@ -83,10 +76,9 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
     Optional<FindingLines> finding = FindingLines.of(view, ofRuns());
     List<String> lines = new ArrayList<>(plain(finding.map(FindingLines::brief).orElse(List.of())));
     if (finding.isEmpty() || !FindingCard.tellsResult(view)) {
-      lines.addFirst(said(view.result()));
+      lines.addFirst(local(card(view).result()));
     }
-    FixOffer.of(view)
-        .forEach(offer -> lines.add(text("offer", RunMessage.label(view, offer, ofRuns()))));
+    card(view).offers().forEach(offer -> lines.add(text("offer", offer)));
     return lines;
   }
 
@@ -98,50 +90,41 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
     return Messages.of(RunMessage.class, language);
   }
 
-  private List<String> approval(RunView view, RunView.Question question) {
-    List<Text> effects =
-        question.steps().stream().flatMap(step -> step.effectTexts().stream()).toList();
-    List<Text> chief = ApprovalRequestMessage.chiefEffects(question);
-    List<Text> shown = effects.size() <= MOST_EFFECTS ? effects : chief;
+  private List<String> why(RunView view) {
     Optional<FindingLines> finding = FindingLines.of(view, ofRuns());
-    List<String> lines = new ArrayList<>(List.of(question.ask()));
+    List<String> lines = new ArrayList<>();
     if (finding.filter(FindingLines::tellWhatIsWrong).isEmpty()) {
-      lines.add(said(view.wrongText()));
+      lines.add(local(card(view).wrong()));
     }
     finding.ifPresent(it -> lines.addAll(plain(it.aboveRequest())));
-    shown.forEach(effect -> lines.add("• " + LocalTimes.in(effect, language, zone)));
-    if (shown.size() < effects.size()) {
-      lines.add(text("more", effects.size() - shown.size()));
-    }
-    lines.add(
-        text(
-            "until",
-            String.join(", ", question.awaited()),
-            new Wording(language, zone).text("plain", question.expires())));
-    lines.add(text("command", view.id()));
+
     return lines;
   }
 
   private WebhookNotice notice(
       Announcement announcement, String key, String kind, List<String> lines) {
     RunView view = announcement.view();
-    String state = RunMessage.state(view, ofRuns());
+    RunCard card = card(view);
     return new WebhookNotice(
         announcement.run().firstRunId() + ":" + key,
         DrillMark.on(
-            text(kind, view.title(), view.target().name(), state),
+            text(kind, card.title(), card.target(), card.status().words()),
             announcement.occasion(),
             language),
         lines,
         Optional.of(new WebhookNotice.Link(text("open"), pages.apply(view))));
   }
 
-  /** A runbook's own message may quote times too. */
-  private String said(Text text) {
-    return LocalTimes.in(text.in(language), zone);
-  }
-
   private String text(String key, Object... arguments) {
     return Messages.of(RunNotices.class, language).text(key, arguments);
+  }
+
+  private RunCard card(RunView view) {
+    return RunCard.of(view, language);
+  }
+
+  /** A runbook's own message may quote times too. */
+  private String local(String text) {
+    return LocalTimes.in(text, zone);
   }
 }

@@ -17,7 +17,7 @@ public record WebhookNotice(String key, String title, List<String> lines, Option
   private static final int LONGEST = 600;
 
   /** With these, a payload stays below the 28 KB that Teams takes. */
-  private static final int MOST_LINES = 13;
+  static final int MOST_LINES = 13;
 
   public WebhookNotice {
     title = ShortText.of(JournalEntry.line(title), LONGEST);

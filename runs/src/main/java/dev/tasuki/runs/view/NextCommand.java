@@ -13,7 +13,6 @@ import java.util.Optional;
 /** The command that moves a run on, exactly as it is typed. */
 final class NextCommand {
   private static final String COMMAND = "./tasuki ";
-  private static final int SHOWN_DIGITS = 12;
 
   private final Messages messages;
 
@@ -39,7 +38,11 @@ final class NextCommand {
         commands.add(
             messages.text("next.look", StepHeading.named(view, held.path(), messages.language())));
       } else if (Stopped.frozen(held) && Stopped.way(held).isEmpty()) {
-        commands.add(messages.text("next.frozen", held.path(), COMMAND + "freezes"));
+        commands.add(
+            messages.text(
+                "next.frozen",
+                StepHeading.named(view, held.path(), messages.language()),
+                COMMAND + "freezes"));
       } else {
         Stopped.way(held).ifPresent(way -> commands.add(way(view, held, way).getFirst()));
       }
@@ -128,11 +131,5 @@ final class NextCommand {
   /** The hash at the end of a run's id, by which every command knows it. */
   static String shortId(RunView view) {
     return view.id().substring(view.id().lastIndexOf(':') + 1);
-  }
-
-  /** Enough hexadecimal digits of a digest to tell two approval requests apart. */
-  static String digits(String digest) {
-    String digits = digest.substring(digest.indexOf(':') + 1);
-    return digits.substring(0, Math.min(SHOWN_DIGITS, digits.length()));
   }
 }

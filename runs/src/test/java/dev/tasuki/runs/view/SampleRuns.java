@@ -8,9 +8,11 @@ import dev.tasuki.runs.view.RunView.Change;
 import dev.tasuki.runs.view.RunView.Held;
 import dev.tasuki.runs.view.RunView.PlannedStep;
 import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,47 +31,42 @@ final class SampleRuns {
 
   static RunView asking() {
     Question question =
-        new Question(
-            "replace",
-            1,
-            DIGEST,
-            "Replace ip-10-0-1-7?",
-            "disruptive",
-            List.of(
-                new PlannedStep(
-                    "drain",
-                    "kubernetes.drain-node",
-                    "disruptive",
-                    sorted("node", "ip-10-0-1-7", "grace", "PT1M"),
-                    sorted("uid", "6c1f"),
-                    List.of("evicts 7 pods, 2 of them of shop/api"),
-                    "kubernetes.uncordon",
-                    "full",
-                    List.of(),
-                    Text.EMPTY),
-                new PlannedStep(
-                    "replace-instance",
-                    "aws.asg.replace-instance",
-                    "disruptive",
-                    sorted("instance", "i-0abc"),
-                    sorted(),
-                    List.of(),
-                    "",
-                    "none",
-                    List.of(),
-                    Text.EMPTY)),
-            List.of(List.of("@platform-sre", "@ic")),
-            List.of(),
-            List.of(),
-            START.plusSeconds(61),
-            START.plusSeconds(3661),
-            0,
-            false,
-            "",
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of());
+        new SampleRequest(
+                "replace",
+                1,
+                DIGEST,
+                "Replace ip-10-0-1-7?",
+                "@platform-sre",
+                START.plusSeconds(61))
+            .with(
+                Question.class,
+                Map.of(
+                    "approvals",
+                    List.of(List.of("@platform-sre", "@ic")),
+                    "steps",
+                    List.of(
+                        new PlannedStep(
+                            "drain",
+                            "kubernetes.drain-node",
+                            "disruptive",
+                            sorted("node", "ip-10-0-1-7", "grace", "PT1M"),
+                            sorted("uid", "6c1f"),
+                            List.of("evicts 7 pods, 2 of them of shop/api"),
+                            "kubernetes.uncordon",
+                            "full",
+                            List.of(),
+                            Text.EMPTY),
+                        new PlannedStep(
+                            "replace-instance",
+                            "aws.asg.replace-instance",
+                            "disruptive",
+                            sorted("instance", "i-0abc"),
+                            sorted(),
+                            List.of(),
+                            "",
+                            "none",
+                            List.of(),
+                            Text.EMPTY))));
     return view(
         "KubeNodeNotReady: node ip-10-0-1-7 is not ready",
         RunState.WAITING,

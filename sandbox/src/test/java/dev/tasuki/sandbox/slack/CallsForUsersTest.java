@@ -174,10 +174,10 @@ class CallsForUsersTest {
           .doesNotContain(
               "Approval needed",
               "Please decide",
-              "of 1 approved",
+              "Needs:",
               "tasuki.approve",
               "If you approve",
-              "expires")
+              "Expires")
           .contains("prod-a · production");
       return text;
     }
@@ -346,10 +346,10 @@ class CallsForUsersTest {
       fixture.announce(view, new TreeMap<>());
       assertThat(fixture.question().toString())
           .contains("prod-a · production", "1 of @leads, 2 of @sre-oncall")
-          .contains("1 of 3 approved · ✓ aiko · still needed: 1 of @leads, 1 of @sre-oncall")
+          .contains("*Approved by:* aiko (1 of 3) · *Still needs:* 1 of @leads, 1 of @sre-oncall")
           .contains("asked before:*\n• the instance is another one")
-          .contains("disruptive · foreseen by a full dry run", "disruptive · No undo. It is gone.")
-          .contains("type `prod-a`", "tasuki.approve-typed");
+          .contains("disruptive · *Dry run:* full", "disruptive · No undo. It is gone.")
+          .contains("*To approve:* type", "tasuki.approve-typed");
     }
   }
 

@@ -12,6 +12,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -124,25 +125,8 @@ public final class Views {
 
   public static RunView.Question question(
       Instant asked, String ask, List<RunView.PlannedStep> planned) {
-    return new RunView.Question(
-        "replace",
-        1,
-        DIGEST,
-        ask,
-        "disruptive",
-        planned,
-        List.of(List.of("@sre-oncall")),
-        List.of(),
-        List.of(),
-        asked,
-        asked.plusSeconds(3600),
-        0,
-        false,
-        "",
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of());
+    return new SampleRequest("replace", 1, DIGEST, ask, "@sre-oncall", asked)
+        .as(RunView.Question.class, planned);
   }
 
   /** One that stands still at a step. */
@@ -170,7 +154,7 @@ public final class Views {
     return with(started, RunState.PAUSED, now, List.of(), List.of());
   }
 
-  static RunView inAForm(Instant started) {
+  public static RunView inAForm(Instant started) {
     RunView.Form form =
         new RunView.Form(
             "cause",
@@ -305,7 +289,7 @@ public final class Views {
             List.of(),
             List.of(),
             List.of(both("A node is busy.")),
-            List.of("events"),
+            List.of(new FindingText("events", "")),
             Optional.empty());
     SortedMap<String, Object> json =
         Json.tree(view(started, "ApiErrors", state, StepState.DONE, List.of()));

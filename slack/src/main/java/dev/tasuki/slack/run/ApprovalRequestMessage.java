@@ -4,6 +4,10 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.asked.ApprovalCard;
+import dev.tasuki.runs.view.asked.AskedChange;
+import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackMessage;
@@ -11,19 +15,15 @@ import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
-import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** The message of an open approval request: what would be done to what, and the two buttons. */
+/** Lays out an {@link ApprovalCard} as a message, with the buttons that answer it. */
 public final class ApprovalRequestMessage {
   /** Id of the block that names the target, which stays when the approval request closes. */
   public static final String TARGET = "target";
@@ -58,7 +58,8 @@ public final class ApprovalRequestMessage {
                 "question.where",
                 SlackText.line(view.title(), LONGEST),
                 SlackText.line(view.target().name(), LONGEST)),
-            effect(view, question) + call(view, question).map(call -> "\n" + call).orElse(""));
+            effect(view, card(view, question))
+                + call(view, question).map(call -> "\n" + call).orElse(""));
     return SlackMessage.of(text, blocks(view, question, false));
   }
 
@@ -72,36 +73,35 @@ public final class ApprovalRequestMessage {
     return blocks(view, question, true);
   }
 
+  private ApprovalCard card(RunView view, RunView.Question question) {
+    return ApprovalCard.of(view, question, messages.language(), UnaryOperator.identity());
+  }
+
   private List<Block> blocks(RunView view, RunView.Question question, boolean whole) {
+    ApprovalCard card = card(view, question);
     List<Block> blocks = new ArrayList<>();
-    String title = messages.text("question.title", question.ask());
+    String title = messages.text("question.title", card.headline());
     blocks.add(Block.Named.header(TITLE + messages.text("question.title", "").length(), title));
     if (title.length() > Block.Header.LONGEST) {
-      blocks.add(Block.Section.of(SlackText.line(question.ask(), 2 * LONGEST)));
+      blocks.add(Block.Section.of(SlackText.line(card.headline(), 2 * LONGEST)));
     }
     blocks.addAll(Lines.sections(why(view)));
-    Lines.section(differences(question), messages, LONGEST_BESIDE).ifPresent(blocks::add);
+    Lines.section(CardLines.warnings(card), messages, LONGEST_BESIDE).ifPresent(blocks::add);
+    String subject = String.join("\n", CardLines.of(card.rows(CardRow.Place.SUBJECT)));
     // A window may have several approval requests, and Slack takes an id once.
-    blocks.add(
-        whole
-            ? Block.Section.of(target(view, question))
-            : Block.Named.section(TARGET, target(view, question)));
-    blocks.add(
-        Block.Section.of(
-            question.steps().isEmpty()
-                ? messages.text("question.effect", messages.text("question.effect-later"))
-                : messages.text("question.effects")));
+    blocks.add(whole ? Block.Section.of(subject) : Block.Named.section(TARGET, subject));
+    blocks.add(Block.Section.of(card.changes().isEmpty() ? card.lead() : "*" + card.lead() + "*"));
     List<Block> last = new ArrayList<>();
-    Lines.section(new StepLines(messages).asides(view, question, whole), messages, LONGEST_BESIDE)
+    Lines.section(new StepLines(messages).cleanups(card, whole), messages, LONGEST_BESIDE)
         .ifPresent(last::add);
-    last.addAll(Lines.sections(deciding(view, question)));
+    last.addAll(Lines.sections(deciding(view, question, card, whole)));
     last.add(buttons(view, question, whole));
-    last.add(Block.Context.of(smallPrint(view, question, whole)));
+    last.add(Block.Context.of(smallPrint(view, whole)));
     int room =
         (whole ? LONGEST_WINDOW : SlackMessage.LONGEST_BLOCKS)
             - SlackMessage.length(blocks)
             - SlackMessage.length(last);
-    blocks.addAll(steps(view, question, room - RESERVE, whole));
+    blocks.addAll(steps(view, card, room - RESERVE, whole));
     blocks.addAll(last);
     return blocks;
   }
@@ -110,17 +110,15 @@ public final class ApprovalRequestMessage {
    * The steps in their order, as many as there is room for. The riskiest have room first: who
    * approves has to see them, and is told where the rest stands.
    */
-  private List<Block> steps(RunView view, RunView.Question question, int room, boolean whole) {
-    IdentityHashMap<RunView.PlannedStep, List<Block>> shown = new IdentityHashMap<>();
+  private List<Block> steps(RunView view, ApprovalCard card, int room, boolean whole) {
+    IdentityHashMap<AskedChange, List<Block>> shown = new IdentityHashMap<>();
     StepLines lines = new StepLines(messages);
-    List<RunView.PlannedStep> ordered = worstFirst(question.steps());
+    List<AskedChange> ordered = card.riskiestFirst();
     int left = room;
     int blocksLeft = MOST_STEP_BLOCKS;
-    for (RunView.PlannedStep step : ordered) {
-      boolean worst = risk(step.risk()) == risk(ordered.getFirst().risk());
-      List<Block> own =
-          Lines.sections(
-              whole ? lines.whole(view, step) : lines.brief(view, question, step, worst));
+    for (AskedChange step : ordered) {
+      boolean worst = step.rank() == ordered.getFirst().rank();
+      List<Block> own = Lines.sections(whole ? lines.whole(step) : lines.brief(step, worst));
       left -= SlackMessage.length(own);
       blocksLeft -= own.size();
       if (left < 0 || blocksLeft < 0) {
@@ -130,10 +128,10 @@ public final class ApprovalRequestMessage {
     }
     List<Block> blocks =
         new ArrayList<>(
-            question.steps().stream()
+            card.changes().stream()
                 .flatMap(step -> shown.getOrDefault(step, List.of()).stream())
                 .toList());
-    int hidden = question.steps().size() - shown.size();
+    int hidden = card.changes().size() - shown.size();
     if (hidden > 0) {
       blocks.add(
           Block.Section.of(
@@ -144,28 +142,6 @@ public final class ApprovalRequestMessage {
                   SlackText.code("tasuki show " + view.id(), LONGEST))));
     }
     return blocks;
-  }
-
-  private static List<RunView.PlannedStep> worstFirst(List<RunView.PlannedStep> steps) {
-    return steps.stream()
-        .sorted(Comparator.comparing((RunView.PlannedStep step) -> risk(step.risk())).reversed())
-        .toList();
-  }
-
-  /**
-   * The first effect of each action, before the details of any. Of two steps with the same risk the
-   * later one leads, since the earlier one prepares it, as a drain prepares a termination.
-   */
-  public static List<Text> chiefEffects(RunView.Question question) {
-    Set<String> actions = new HashSet<>();
-    List<Text> chief = new ArrayList<>();
-    List<Text> details = new ArrayList<>();
-    for (RunView.PlannedStep step : worstFirst(question.steps().reversed())) {
-      for (Text effect : step.effectTexts()) {
-        (actions.add(step.action() + " " + step.risk()) ? chief : details).add(effect);
-      }
-    }
-    return Stream.concat(chief.stream(), details.stream()).limit(3).toList();
   }
 
   /** One that this build does not know may be anything. */
@@ -181,26 +157,18 @@ public final class ApprovalRequestMessage {
   }
 
   /** For the notification, which shows no blocks. */
-  private String effect(RunView view, RunView.Question question) {
-    List<Text> effects = chiefEffects(question);
+  private String effect(RunView view, ApprovalCard card) {
+    List<String> effects =
+        card.chiefEffects().stream().map(it -> SlackText.line(it, LONGEST)).toList();
     String first =
-        effects.isEmpty()
-            ? messages.text(
-                question.steps().isEmpty() ? "question.effect-later" : "question.effect-unknown")
-            : effect(effects.getFirst(), LONGEST);
+        effects.isEmpty() ? card.lead() : messages.text("question.effect", effects.getFirst());
     String also =
         effects.size() < 2
             ? ""
             : "\n"
                 + messages.text(
-                    "question.also",
-                    effects.stream()
-                        .skip(1)
-                        .map(e -> effect(e, LONGEST))
-                        .collect(Collectors.joining(" · ")));
-    return messages.text("question.effect", first)
-        + also
-        + why(view).stream().map(line -> "\n" + line).collect(Collectors.joining());
+                    "question.also", String.join(" · ", effects.subList(1, effects.size())));
+    return first + also + why(view).stream().map(line -> "\n" + line).collect(Collectors.joining());
   }
 
   private List<String> why(RunView view) {
@@ -209,7 +177,7 @@ public final class ApprovalRequestMessage {
     if (!view.wrong().isEmpty() && finding.filter(FindingLines::tellWhatIsWrong).isEmpty()) {
       lines.add(
           messages.text(
-              "run.wrong", SlackText.said(view.wrongText().in(messages.language()), LONGEST)));
+              "run.wrong", SlackText.said(RunCard.of(view, messages.language()).wrong(), LONGEST)));
     }
     if (finding.isPresent()) {
       lines.addAll(FindingLines.markup(finding.get().aboveRequest()));
@@ -234,36 +202,19 @@ public final class ApprovalRequestMessage {
         .map(called -> messages.text("question.call", called));
   }
 
-  private String effect(Text text, int max) {
-    return SlackText.line(text.in(messages.language()), max);
-  }
-
-  private String target(RunView view, RunView.Question question) {
-    return messages.text(
-        "question.target",
-        SlackText.line(view.target().name() + " · " + view.target().environment(), LONGEST),
-        messages.text("risk." + risk(question.risk()).word())
-            + new StepLines(messages).sharedFidelity(question).map(it -> " · " + it).orElse(""));
-  }
-
-  private List<String> deciding(RunView view, RunView.Question question) {
-    List<String> lines = new ArrayList<>();
-    String called = around.mentions().deciding(view, question);
-    lines.add(
-        messages.text(
-            "question.deciding",
-            called.isEmpty() ? "" : called + " · ",
-            policy(view, question),
-            SlackText.date(question.expires())));
-    if (!question.confirm().isEmpty()) {
-      lines.add(messages.text("question.typed", SlackText.code(question.confirm(), LONGEST)));
+  private List<String> deciding(
+      RunView view, RunView.Question question, ApprovalCard card, boolean whole) {
+    List<String> lines = new ArrayList<>(CardLines.of(card.rows(CardRow.Place.DECISION)));
+    call(view, question).ifPresent(call -> lines.set(0, call + " · " + lines.getFirst()));
+    if (whole) {
+      lines.addAll(CardLines.of(card.rows(CardRow.Place.DETAIL)));
     }
     return lines;
   }
 
-  private List<String> smallPrint(RunView view, RunView.Question question, boolean whole) {
+  private List<String> smallPrint(RunView view, boolean whole) {
     List<String> parts = new ArrayList<>(RunMessage.askedBy(view, messages));
-    parts.add(progress(question));
+
     if (whole) {
       parts.add(
           messages.text(
@@ -271,30 +222,6 @@ public final class ApprovalRequestMessage {
     }
     parts.add(open(view));
     return parts;
-  }
-
-  private String policy(RunView view, RunView.Question question) {
-    String needed = SlackText.line(Policies.of(question.approvals(), messages), LONGEST);
-    // Names with a colon are of alerts and schedules, which decide nothing anyway.
-    String not =
-        Stream.concat(
-                Stream.of(view.requester().name()),
-                question.excluded().stream().map(RunView.Excluded::person))
-            .filter(name -> !name.contains(":"))
-            .distinct()
-            .collect(Collectors.joining(", "));
-    return not.isEmpty()
-        ? needed
-        : messages.text("policy.not-requester", needed, SlackText.line(not, LONGEST));
-  }
-
-  private List<String> differences(RunView.Question question) {
-    List<String> lines = new ArrayList<>();
-    if (!question.differences().isEmpty()) {
-      lines.add(messages.text("question.differences"));
-      question.differenceTexts().forEach(d -> lines.add("• " + effect(d, LONGEST)));
-    }
-    return lines;
   }
 
   private Block buttons(RunView view, RunView.Question question, boolean whole) {
@@ -342,22 +269,5 @@ public final class ApprovalRequestMessage {
         + question.revision()
         + ":"
         + Json.digestOfText(question.gate() + question.digest()).substring("sha256:".length());
-  }
-
-  private String progress(RunView.Question question) {
-    String sofar =
-        messages.text(
-            "question.progress",
-            Integer.toString(question.given()),
-            Integer.toString(question.approvals().size()));
-    String who =
-        question.approved().isEmpty()
-            ? ""
-            : " · "
-                + messages.text(
-                    "question.still",
-                    SlackText.line(String.join(", ", question.approved()), LONGEST),
-                    SlackText.line(Policies.needed(question, messages), LONGEST));
-    return sofar + who;
   }
 }

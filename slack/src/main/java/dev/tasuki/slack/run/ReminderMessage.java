@@ -1,6 +1,7 @@
 package dev.tasuki.slack.run;
 
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.asked.ChangeWords;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.slack.blockkit.SlackText;
@@ -32,7 +33,7 @@ public final class ReminderMessage {
         messages.text(
             question.escalated() ? "remind.escalated" : "remind.open",
             SlackText.line(question.ask(), LONGEST),
-            SlackText.line(Policies.needed(question, messages), LONGEST),
+            SlackText.line(ChangeWords.approvers(question.missing(), messages.language()), LONGEST),
             SlackText.date(question.expires()),
             SlackText.code("tasuki approve " + view.id(), LONGEST),
             around.mentions().deciding(view, question),

@@ -2,8 +2,11 @@ package dev.tasuki.slack.run;
 
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
-import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.Stopped;
+import dev.tasuki.runs.view.asked.AskedCard;
+import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.asked.FormCard;
+import dev.tasuki.runs.view.asked.HeldCard;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackMessage;
@@ -13,6 +16,7 @@ import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /** Calls responders to a run that stands still: what happened, and what lets it go on. */
 public final class WaitMessage {
@@ -48,7 +52,7 @@ public final class WaitMessage {
           .ifPresent(since -> lines.add(messages.text("wait.still", SlackText.date(since))));
     }
     lines.add(called.isEmpty() ? title : title + " " + called);
-    lines.addAll(why(view, wait));
+    lines.addAll(why(view, wait, false));
     if (wait instanceof Wait.Order) {
       lines.addAll(RunMessage.changes(view, messages, RunMessage.MOST_CHANGES));
     }
@@ -60,7 +64,7 @@ public final class WaitMessage {
 
   /** The same for a window, in which nobody is called. */
   public List<Block> details(RunView view, Wait wait) {
-    return blocks(view, wait, why(view, wait));
+    return blocks(view, wait, why(view, wait, true));
   }
 
   private List<Block> blocks(RunView view, Wait wait, List<String> lines) {
@@ -72,7 +76,7 @@ public final class WaitMessage {
                   .map(
                       way ->
                           Block.Button.of(
-                              messages.text("button." + wayKey(held, way)),
+                              HeldCard.Way.of(held, way, language).label(),
                               RunButtons.way(way),
                               StepReference.text(view, held.path(), held.revision())))
                   .toList();
@@ -144,37 +148,36 @@ public final class WaitMessage {
     };
   }
 
-  private List<String> why(RunView view, Wait wait) {
+  private List<String> why(RunView view, Wait wait, boolean whole) {
     return switch (wait) {
-      case Wait.Order order -> held(view, order.held());
-      case Wait.Answer answer ->
-          List.of(
-              messages.text(
-                  "wait.asked",
-                  SlackText.lines(answer.form().promptText().in(language), 4 * LONGEST)));
+      case Wait.Order(var held) -> {
+        HeldCard card = HeldCard.of(view, held, language, UnaryOperator.identity());
+        yield withRows(
+            card,
+            whole,
+            messages.text("wait.step", SlackText.line(card.headline(), LONGEST)),
+            messages.text("wait.why", SlackText.said(card.why(), 2 * LONGEST)));
+      }
+      case Wait.Answer(var form) -> {
+        FormCard card = FormCard.of(form, language, UnaryOperator.identity());
+        yield withRows(
+            card,
+            whole,
+            messages.text("wait.asked", SlackText.lines(card.headline(), 4 * LONGEST)));
+      }
       case Wait.Resume _ ->
           List.of(messages.text("wait.why", SlackText.said(NowText.of(view, language), LONGEST)));
     };
   }
 
-  private List<String> held(RunView view, RunView.Held held) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        messages.text(
-            "wait.step", SlackText.line(StepHeading.named(view, held.path(), language), LONGEST)));
-    lines.add(messages.text("wait.why", SlackText.said(held.whyText().in(language), 2 * LONGEST)));
-    if (held.unknown()) {
-      lines.add(messages.text("wait.unknown"));
+  private static List<String> withRows(AskedCard card, boolean whole, String... first) {
+    List<String> lines = new ArrayList<>(List.of(first));
+    lines.addAll(CardLines.warnings(card));
+    lines.addAll(CardLines.of(card.rows(CardRow.Place.SUBJECT)));
+    lines.addAll(CardLines.of(card.rows(CardRow.Place.DECISION)));
+    if (whole) {
+      lines.addAll(CardLines.of(card.rows(CardRow.Place.DETAIL)));
     }
-
     return lines;
-  }
-
-  /** Of what nobody knows, some ways on say what happened. */
-  public static String wayKey(RunView.Held held, String way) {
-    return switch (way) {
-      case "retry", "skip", "done" -> (held.unknown() ? "way.unknown." : "way.") + way;
-      default -> "way." + way;
-    };
   }
 }

@@ -8,12 +8,16 @@ import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.asked.AskedCard;
+import dev.tasuki.runs.view.asked.CardRow;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -69,6 +73,10 @@ final class ObservedAnswers {
                   .flatMap(it -> it.steps().stream())
                   .limit(MOST_LINES)
                   .map(Effect::of)
+                  .toList(),
+              AskedCard.all(view, Locale.ENGLISH, UnaryOperator.identity()).stream()
+                  .limit(MOST_LINES)
+                  .map(Awaited::of)
                   .toList()));
     }
   }
@@ -80,7 +88,16 @@ final class ObservedAnswers {
       List<String> changes,
       List<FindingAnswers.Next> next,
       Optional<FindingAnswers.Diagnosed> diagnosis,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Effect> effects) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Effect> effects,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Awaited> awaited) {}
+
+  /** An approval request, a form or a held step, with the rows that users see of it. */
+  record Awaited(String title, List<String> rows) {
+    static Awaited of(AskedCard card) {
+      return new Awaited(
+          Bounded.line(card.headline(), LINE), lines(card.rows().stream().map(CardRow::plain)));
+    }
+  }
 
   /** One step of an open approval request, as approvers see it. */
   record Effect(String action, String risk, List<String> effects, String undo) {

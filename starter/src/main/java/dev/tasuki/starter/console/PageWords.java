@@ -1,12 +1,14 @@
 package dev.tasuki.starter.console;
 
-import dev.tasuki.catalogue.Risk;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.text.Wording;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.RunState;
-import dev.tasuki.slack.run.ApprovalRequestMessage;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.asked.ChangeWords;
+import dev.tasuki.runs.view.run.RunCard;
+import dev.tasuki.runs.view.run.RunStatus;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
@@ -87,34 +89,20 @@ public final class PageWords {
     return LocalTimes.in(text, language, zone);
   }
 
-  /**
-   * Whether a step can be undone, and why not; without the names of actions. Empty where the name
-   * of its risk says that already.
-   */
-  public String undo(Text undo, String risk) {
-    return undo.argumentOf("none", 0)
-        .map(why -> text("undo.none", said(why)))
-        .or(() -> undo.argumentOf("not-needed", 0).map(why -> text("undo.needless", said(why))))
-        .orElseGet(
-            () ->
-                undo.isEmpty() || undo.equals(Text.of("none.2"))
-                    ? text("undo.unknown")
-                    : risk.equals(Risk.REVERSIBLE.word()) ? "" : text("undo.possible"));
-  }
-
   /** The word of a run's state. Whoever writes to Temporal may have made one up. */
   public String state(String word) {
-    if (word.equals(IncidentRun.STARTING) || word.equals(IncidentRun.GONE)) {
-      return text("state." + word);
-    }
-    return RunState.hasText(word) ? ofRuns("run." + word) : word;
+    return state(word, Mode.EXECUTE.word());
   }
 
   /** The same, where a diagnosis that is done does not read like a repair. */
   public String state(String word, String mode) {
-    return word.equals(RunState.DONE.word()) && mode.equals(Mode.DIAGNOSE.word())
-        ? text("state.diagnosed")
-        : state(word);
+    boolean own = word.equals(IncidentRun.STARTING) || word.equals(IncidentRun.GONE);
+    return own ? text("state." + word) : RunStatus.of(word, mode, language).words();
+  }
+
+  /** What is shown of a run, with its times in the reader's zone. */
+  public RunCard card(RunView run) {
+    return RunCard.of(run, language, times -> LocalTimes.in(times, zone));
   }
 
   public String mode(String word) {
@@ -124,7 +112,7 @@ public final class PageWords {
   }
 
   public String risk(String word) {
-    return ofRuns("risk." + ApprovalRequestMessage.risk(word).word());
+    return ChangeWords.risk(word, language);
   }
 
   /** Day and minute; with the year unless it is this one. */

@@ -4,8 +4,10 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.type.DurationText;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -109,5 +111,27 @@ public final class ParameterText {
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
+  }
+
+  /**
+   * What stands below the field of a parameter.
+   *
+   * @param picked whether the value is picked from a menu or a calendar, and not typed
+   */
+  public static String hint(Parameter parameter, boolean picked, Locale language) {
+    Messages messages = Messages.of(ParameterText.class, language);
+    List<String> parts =
+        new ArrayList<>(parameter.description().filter(text -> !text.isBlank()).stream().toList());
+    String howToType = "hint." + parameter.type().word();
+    if (!picked && messages.has(howToType)) {
+      parts.add(messages.text(howToType));
+    }
+    if (!picked && !parameter.choices().isEmpty()) {
+      parts.add(String.join(", ", texts(parameter, parameter.choices())));
+    }
+    parameter.min().ifPresent(min -> parts.add(messages.text("hint.min", text(parameter, min))));
+    parameter.max().ifPresent(max -> parts.add(messages.text("hint.max", text(parameter, max))));
+    parameter.pattern().ifPresent(pattern -> parts.add(messages.text("hint.pattern", pattern)));
+    return String.join(" · ", parts);
   }
 }

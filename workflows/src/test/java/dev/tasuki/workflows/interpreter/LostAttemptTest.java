@@ -125,7 +125,8 @@ final class LostAttemptTest {
             .pass(SETTLE)
             .heldAt("replace", "done", "retry", "undo", "abort")
             .state("replace", StepState.UNKNOWN);
-    assertThat(RunMarkdown.of(world.view())).contains("It may have happened", "tasuki done");
+    assertThat(RunMarkdown.of(world.view()))
+        .contains("This change may have happened", "tasuki done");
     world.happened("replace").hasRan("replace").ended(RunState.DONE);
   }
 

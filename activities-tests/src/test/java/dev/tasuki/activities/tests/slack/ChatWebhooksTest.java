@@ -20,9 +20,12 @@ import dev.tasuki.protocol.activity.Announcement;
 import dev.tasuki.protocol.incident.IncidentDelivery;
 import dev.tasuki.protocol.incident.IncidentTold;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.asked.AskedCard;
+import dev.tasuki.runs.view.asked.CardRow;
 import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.slack.RecordingIncidents;
 import dev.tasuki.sandbox.slack.Views;
@@ -135,7 +138,7 @@ class ChatWebhooksTest {
                                 .contains(
                                     "Approval needed: Replace a node on prod-a", "Replace n1?"),
                         it -> assertThat(it).contains("is held", "could not be evicted"),
-                        it -> assertThat(it).contains("no action needed")));
+                        it -> assertThat(it).contains("no action")));
   }
 
   @Test
@@ -247,5 +250,24 @@ class ChatWebhooksTest {
                         "log line 1",
                         "Roll api back")
                     .contains("/console/runs/node-replace"));
+  }
+
+  @Test
+  void everyRowOfACardIsPostedAndTheChangesTakeTheLinesThatAreLeft() {
+    RunView crowded = Views.asking(now, "Replace n1?", 20);
+    for (RunView view : List.of(crowded, Views.held(now, true), Views.inAForm(now))) {
+      var _ = announce(view, new TreeMap<>());
+
+      List<String> rows =
+          AskedCard.all(view, Locale.ENGLISH, it -> LocalTimes.in(it, ZoneOffset.UTC))
+              .getFirst()
+              .rows()
+              .stream()
+              .map(CardRow::plain)
+              .toList();
+      assertThat(List.of(teams.getLast(), google.getLast()))
+          .allSatisfy(posted -> assertThat(posted).contains(rows));
+    }
+    assertThat(teams.getFirst()).contains("— disruptive · can be undone", "more changes");
   }
 }

@@ -7,7 +7,7 @@ import static dev.tasuki.runs.view.asked.CardRow.Place.WARNING;
 
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
-import dev.tasuki.runs.view.StepTitles;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package dev.tasuki.runs.view.asked;
 
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
-import dev.tasuki.runs.view.StepTitles;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Messages;
 import java.util.List;
 import java.util.Locale;

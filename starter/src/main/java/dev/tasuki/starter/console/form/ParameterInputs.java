@@ -4,11 +4,9 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.text.ParameterText;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -56,28 +54,10 @@ public final class ParameterInputs {
             .or(parameter::defaultValue)
             .map(value -> ParameterText.texts(parameter, value))
             .orElse(List.of());
+    boolean picked = !choices.isEmpty() && parameter.type() != ParameterType.LIST;
     return input
         .requiredIf(parameter.required())
         .holding(String.join("\n", initial))
-        .withHint(hint(parameter, choices, words));
-  }
-
-  private static String hint(Parameter parameter, List<String> choices, PageWords words) {
-    List<String> parts =
-        new ArrayList<>(parameter.description().filter(text -> !text.isBlank()).stream().toList());
-    if (Set.of(ParameterType.SECRET, ParameterType.LIST, ParameterType.TIMESTAMP)
-        .contains(parameter.type())) {
-      parts.add(words.text("hint." + parameter.type().word()));
-    }
-    if (parameter.type() == ParameterType.LIST && !choices.isEmpty()) {
-      parts.add(String.join(", ", choices));
-    }
-    parameter
-        .min()
-        .ifPresent(min -> parts.add(words.text("hint.min", ParameterText.text(parameter, min))));
-    parameter
-        .max()
-        .ifPresent(max -> parts.add(words.text("hint.max", ParameterText.text(parameter, max))));
-    return String.join(" · ", parts);
+        .withHint(ParameterText.hint(parameter, picked, words.language()));
   }
 }

@@ -12,12 +12,10 @@ import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.problem.ErrorText;
 import dev.tasuki.values.type.MomentText;
 import java.net.URL;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -44,9 +42,10 @@ final class ParameterFields {
             .or(parameter::defaultValue)
             .map(value -> ParameterText.texts(parameter, value))
             .orElse(List.of());
+    boolean picked = !parameter.choices().isEmpty() || parameter.type() == ParameterType.TIMESTAMP;
     return Block.Input.of(
             idOf(parameter.name()), parameter.name(), element(visit, parameter, initial, onCluster))
-        .withHint(hint(visit, parameter))
+        .withHint(ParameterText.hint(parameter, picked, visit.language()))
         .optionalIf(!parameter.required());
   }
 
@@ -148,22 +147,5 @@ final class ParameterFields {
         .max()
         .map(max -> from.with("max_value", ParameterText.text(parameter, max)))
         .orElse(from);
-  }
-
-  private static String hint(PersonRequest visit, Parameter parameter) {
-    List<String> parts =
-        new ArrayList<>(parameter.description().filter(text -> !text.isBlank()).stream().toList());
-    if (parameter.choices().isEmpty()
-        && Set.of(ParameterType.SECRET, ParameterType.LIST).contains(parameter.type())) {
-      parts.add(visit.text("hint." + parameter.type().word()));
-    }
-    parameter
-        .min()
-        .ifPresent(min -> parts.add(visit.text("hint.min", ParameterText.text(parameter, min))));
-    parameter
-        .max()
-        .ifPresent(max -> parts.add(visit.text("hint.max", ParameterText.text(parameter, max))));
-    parameter.pattern().ifPresent(pattern -> parts.add(visit.text("hint.pattern", pattern)));
-    return String.join(" · ", parts);
   }
 }

@@ -187,25 +187,11 @@ public final class Gatekeeper {
     for (Node node : open) {
       GateMemory gate = run.gate(node);
       shown.add(
-          new RunView.Question(
+          gate.shown(
               node.path,
-              gate.revision,
-              gate.digest,
-              gate.ask,
-              gate.risk,
-              gate.parts.stream().map(GateMemory.Part::shown).toList(),
-              gate.policy.orElseThrow().approvals(),
-              gate.approved().stream().map(Person::name).toList(),
-              Text.inEnglish(gate.differences()),
-              gate.opened.orElse(Instant.EPOCH),
-              gate.expires.orElse(Instant.EPOCH),
-              gate.reminders,
-              gate.escalated,
               GateDecisions.toType(run, node, gate),
               gate.asides.stream().map(CoveredCleanup::shown).toList(),
-              excluded,
-              gate.missing(),
-              gate.differences()));
+              excluded));
     }
     return shown;
   }

@@ -12,6 +12,7 @@ import dev.tasuki.runs.signed.DecisionRecord;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.Verdict;
+import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.RunView.PlannedStep;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
@@ -199,6 +200,34 @@ public final class GateMemory {
   /** The approvals that the open approval request still needs. */
   public List<List<String>> missing() {
     return Quorum.missing(policy.orElseThrow(), approved());
+  }
+
+  /**
+   * The open approval request, as users see it.
+   *
+   * @param confirm what an approver has to type
+   */
+  public RunView.Question shown(
+      String path, String confirm, List<RunView.Aside> cleanups, List<RunView.Excluded> excluded) {
+    return new RunView.Question(
+        path,
+        revision,
+        digest,
+        ask,
+        risk,
+        parts.stream().map(Part::shown).toList(),
+        policy.orElseThrow().approvals(),
+        approved().stream().map(Person::name).toList(),
+        Text.inEnglish(differences()),
+        opened.orElse(Instant.EPOCH),
+        expires.orElse(Instant.EPOCH),
+        reminders,
+        escalated,
+        confirm,
+        cleanups,
+        excluded,
+        missing(),
+        differences());
   }
 
   public boolean asking() {

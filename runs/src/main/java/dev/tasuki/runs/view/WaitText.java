@@ -1,0 +1,103 @@
+package dev.tasuki.runs.view;
+
+import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.view.RunView.Form;
+import dev.tasuki.runs.view.TextColumns.Cell;
+import dev.tasuki.runs.view.asked.AskedCard;
+import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.asked.FormCard;
+import dev.tasuki.runs.view.asked.HeldCard;
+import dev.tasuki.values.message.Messages;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lays out a {@link FormCard} or a {@link HeldCard} for a terminal, with its commands. */
+final class WaitText {
+  private static final String INDENT = "  ";
+
+  private final RunText.Style style;
+  private final Messages messages;
+
+  WaitText(RunText.Style style, Messages messages) {
+    this.style = style;
+    this.messages = messages;
+  }
+
+  List<String> lines(RunView view, Form form) {
+    FormCard card = FormCard.of(form, style.language(), this::local);
+    List<String> lines = head("form", card, TerminalColour.WAITING);
+    TextColumns fields = new TextColumns();
+    for (FormCard.FieldLine field : card.fields()) {
+      fields.row(
+          Cell.of(field.name()), Cell.of(field.type()), Cell.of(TerminalText.line(field.about())));
+    }
+    for (int i = 0; i < card.checklist().size(); i++) {
+      fields.row(
+          Cell.of(messages.text("form.item", i + 1)),
+          Cell.of(""),
+          Cell.of(TerminalText.line(card.checklist().get(i))));
+    }
+    lines.addAll(fields.lines(INDENT, style.color()));
+    lines.addAll(table(card.rows()).lines(INDENT, style.color()));
+    lines.add(INDENT + NextCommand.answer(view, form));
+    return lines;
+  }
+
+  List<String> lines(RunView view, RunView.Held held) {
+    HeldCard card = HeldCard.of(view, held, style.language(), this::local);
+    List<String> lines = head("held", card, TerminalColour.BAD);
+    lines.add(1, INDENT + TerminalText.line(card.why()));
+    lines.addAll(table(card.rows()).lines(INDENT, style.color()));
+    TextColumns ways = new TextColumns();
+    for (HeldCard.Way way : card.ways()) {
+      for (String command : NextCommand.way(view, held, way.word())) {
+        ways.row(Cell.of(command), Cell.of(meaning(held, way, command)));
+      }
+    }
+    lines.addAll(ways.linesOrStacked(INDENT, style));
+    return lines;
+  }
+
+  static List<String> warnings(AskedCard card) {
+    List<String> lines = new ArrayList<>();
+    for (CardRow row : card.rows(CardRow.Place.WARNING)) {
+      row.lines().forEach(line -> lines.add(INDENT + row.label() + ": " + TerminalText.line(line)));
+    }
+    return lines;
+  }
+
+  /** The rows that are no warnings. */
+  static TextColumns table(List<CardRow> rows) {
+    TextColumns table = new TextColumns();
+    for (CardRow row : rows) {
+      for (int i = 0; row.place() != CardRow.Place.WARNING && i < row.lines().size(); i++) {
+        table.row(
+            new Cell(i == 0 ? row.label() : "", TerminalColour.BOLD),
+            Cell.of(TerminalText.line(row.lines().get(i))));
+      }
+    }
+    return table;
+  }
+
+  private List<String> head(String key, AskedCard card, TerminalColour ink) {
+    List<String> lines = new ArrayList<>();
+    lines.add(ink.write(messages.text(key, TerminalText.line(card.headline())), style.color()));
+    lines.addAll(warnings(card));
+    return lines;
+  }
+
+  /** An option of a command may say more than its way does. */
+  private String meaning(RunView.Held held, HeldCard.Way way, String command) {
+    if (command.contains(" --input ")) {
+      return messages.text("way.retry.input", String.join(", ", held.changeable()));
+    }
+    if (command.contains(" --undo ")) {
+      return messages.text("way.abort.undo");
+    }
+    return command.contains(" --leave ") ? messages.text("way.abort.leave") : way.meaning();
+  }
+
+  private String local(String times) {
+    return LocalTimes.in(times, style.zone());
+  }
+}

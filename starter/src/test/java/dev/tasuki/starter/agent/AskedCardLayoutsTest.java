@@ -1,0 +1,276 @@
+package dev.tasuki.starter.agent;
+
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.configuration.TasukiConfiguration.People;
+import dev.tasuki.configuration.TasukiConfiguration.Policy;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunText;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.asked.AskedCard;
+import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.slack.blockkit.Block;
+import dev.tasuki.slack.run.ApprovalRequestMessage;
+import dev.tasuki.slack.run.Mentions;
+import dev.tasuki.slack.run.MessageContext;
+import dev.tasuki.slack.run.Wait;
+import dev.tasuki.slack.run.WaitMessage;
+import dev.tasuki.starter.console.PageWords;
+import dev.tasuki.starter.console.Visit;
+import dev.tasuki.starter.console.form.FormValues;
+import dev.tasuki.testing.SampleRequest;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.views.RunExcerpt;
+import dev.tasuki.workflows.interpreter.views.RunMarkdown;
+import gg.jte.ContentType;
+import gg.jte.TemplateEngine;
+import gg.jte.output.StringOutput;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Every front end shows every row of a card. {@code ChatWebhooksTest} has the chat webhooks. */
+final class AskedCardLayoutsTest {
+  private static final Instant ASKED = Instant.parse("2026-11-22T03:00:00Z");
+  private static final Person TARO = new Person("taro", List.of());
+  private static final MessageContext SLACK =
+      new MessageContext(
+          new Mentions(
+              new People(new TreeMap<>(), new TreeMap<>()),
+              new Policy(List.of(), List.of(), Optional.empty()),
+              InstantSource.fixed(ASKED)),
+          _ -> "https://tasuki.shop.test/run",
+          _ -> {
+            throw new AssertionError("Nobody is paged.");
+          });
+
+  private static final RunView.Question REQUEST =
+      new SampleRequest("gate-id", 2, "sha256:" + "ab".repeat(32), "Replace it?", "@sre", ASKED)
+          .with(
+              RunView.Question.class,
+              Map.of(
+                  "steps",
+                  List.of(
+                      change(
+                          "first-id",
+                          "kubernetes.drain-node",
+                          "disruptive",
+                          "evicts 7 pods",
+                          "uncordon"),
+                      change(
+                          "second-id",
+                          "kubernetes.delete",
+                          "irreversible",
+                          "deletes the node",
+                          "none: It is gone.")),
+                  "approvals",
+                  List.of(List.of("@sre"), List.of("@dba", "@leads")),
+                  "missing",
+                  List.of(List.of("@dba", "@leads")),
+                  "approved",
+                  List.of("aiko"),
+                  "differences",
+                  List.of("the instance is another one"),
+                  "excluded",
+                  List.of(new RunView.Excluded("ken", RunView.Excluded.FORM, "form-id")),
+                  "escalated",
+                  true,
+                  "confirm",
+                  "prod-a"));
+  private static final RunView.Form FORM =
+      new RunView.Form(
+          "form-id",
+          1,
+          "Which nodes?",
+          List.of("@network"),
+          List.of(),
+          List.of(),
+          ASKED,
+          Optional.of(ASKED.plusSeconds(60)),
+          Text.EMPTY);
+  private static final RunView.Held HELD =
+      new RunView.Held(
+          "held-id",
+          1,
+          "the answer was lost",
+          "TSK408",
+          true,
+          List.of("retry"),
+          ASKED,
+          "kubernetes.cordon",
+          new TreeMap<>(),
+          List.of(),
+          List.of(),
+          false,
+          Text.EMPTY);
+
+  private static RunView.PlannedStep change(
+      String path, String action, String risk, String effect, String undo) {
+    return new RunView.PlannedStep(
+        path,
+        action,
+        risk,
+        new TreeMap<>(),
+        new TreeMap<>(),
+        List.of(effect),
+        undo,
+        "full",
+        List.of(),
+        Text.EMPTY);
+  }
+
+  private static RunView waitingFor(String field, Object what) {
+    return Json.convert(
+        Map.ofEntries(
+            entry("id", "node-replace:prod-a:7f3ak29q5d"),
+            entry("firstRunId", "first"),
+            entry("runbook", "node-replace"),
+            entry("title", "Replace a node"),
+            entry("target", new Target("prod-a", "cluster", "prod", "", "production", "")),
+            entry("requester", TARO),
+            entry("mode", Mode.EXECUTE),
+            entry("reason", ""),
+            entry("started", ASKED),
+            entry("state", RunState.WAITING),
+            entry("wrong", ""),
+            entry("now", "waits"),
+            entry(field, List.of(what))),
+        RunView.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"en", "ja"})
+  void everyFrontEndShowsEveryRow(Locale language) {
+    for (RunView run :
+        List.of(
+            waitingFor("questions", REQUEST),
+            waitingFor("forms", FORM),
+            waitingFor("held", HELD))) {
+      List<String> wanted = rowsOf(run, language);
+      forUsers(run, language).forEach((name, shown) -> assertThat(shown).as(name).contains(wanted));
+      assertThat(bare(Json.write(ObservedAnswers.Run.of(run, false))))
+          .contains(rowsOf(run, Locale.ENGLISH));
+    }
+  }
+
+  @Test
+  void everyFrontEndShowsEveryChangeByItsTitleWithItsRiskAndItsUndo() {
+    forUsers(waitingFor("questions", REQUEST), Locale.ENGLISH)
+        .forEach(
+            (name, shown) ->
+                assertThat(shown)
+                    .as(name)
+                    .contains("Drain the node", "evicts 7 pods", "can be undone")
+                    .contains(
+                        "Delete an object",
+                        "deletes the node",
+                        "irreversible",
+                        "No undo. It is gone.")
+                    .doesNotContain("first-id", "second-id", "form-id"));
+  }
+
+  @Test
+  void theRequestInTheChannelIsShortAndHasAllButTheDetailsAboveItsButtons() {
+    RunView run = waitingFor("questions", REQUEST);
+    List<Block> blocks =
+        new ApprovalRequestMessage(Messages.of(WaitMessage.class, Locale.ENGLISH), SLACK)
+            .brief(run, REQUEST);
+    String above =
+        Json.write(blocks.stream().takeWhile(it -> !(it instanceof Block.Actions)).toList());
+
+    assertThat(bare(above))
+        .contains(
+            "Target: prod-a · production", "Risk: disruptive", "Still needs: 1 of @dba or @leads")
+        .contains("evicts 7 pods", "can be undone", "deletes the node", "No undo. It is gone.")
+        .doesNotContain("Digest");
+    assertThat(blocks.size() + above.split("\\\\n", -1).length - 1).isLessThanOrEqualTo(12);
+  }
+
+  /** Each front end writes times in its own way, so of those only the label is looked for. */
+  private static List<String> rowsOf(RunView run, Locale language) {
+    AskedCard card = AskedCard.all(run, language, UnaryOperator.identity()).getFirst();
+    List<String> texts = new ArrayList<>(List.of(card.headline()));
+    for (CardRow row : card.rows()) {
+      texts.add(row.label());
+      row.lines().stream().filter(line -> !line.startsWith("2026-")).forEach(texts::add);
+    }
+    return texts.stream().map(AskedCardLayoutsTest::bare).toList();
+  }
+
+  private static Map<String, String> forUsers(RunView run, Locale language) {
+    return Map.of(
+        "terminal",
+        bare(new RunText(new RunText.Style(language, false, ZoneOffset.UTC)).render(run, ASKED)),
+        "Slack",
+        bare(Json.write(slack(run, language))),
+        "console",
+        bare(console(run, language).replaceAll("<[^>]*>|&#34;", "")),
+        "Web UI",
+        bare(RunMarkdown.of(new RunExcerpt(run, 0, 0, false), language, ZoneOffset.UTC)));
+  }
+
+  private static List<Block> slack(RunView run, Locale language) {
+    Messages messages = Messages.of(WaitMessage.class, language);
+    if (!run.questions().isEmpty()) {
+      return new ApprovalRequestMessage(messages, SLACK)
+          .details(run, REQUEST).stream()
+              .filter(block -> !(block instanceof Block.Actions))
+              .toList();
+    }
+    return new WaitMessage(messages, language, SLACK)
+        .details(run, Wait.of(run, Optional.empty()).getFirst());
+  }
+
+  private static String console(RunView run, Locale language) {
+    Visit visit =
+        new Visit(
+            TARO,
+            new PageWords(language, ZoneOffset.UTC, ASKED),
+            "/console",
+            FormValues.NONE,
+            FormValues.NONE,
+            "",
+            Optional.empty());
+    String waiting = run.forms().isEmpty() ? "held" : "form";
+    StringOutput page = new StringOutput();
+    TemplateEngine.createPrecompiled(ContentType.Html)
+        .render(
+            "run/" + (run.questions().isEmpty() ? waiting : "approval") + ".jte",
+            Map.of(
+                "visit",
+                visit,
+                "run",
+                run,
+                "question",
+                REQUEST,
+                "form",
+                FORM,
+                "held",
+                HELD,
+                "actions",
+                List.of()),
+            page);
+    return page.toString();
+  }
+
+  /** Without the characters of markup and of escaping. */
+  private static String bare(String text) {
+    return text.replaceAll("[*\"\\\\]", "");
+  }
+}

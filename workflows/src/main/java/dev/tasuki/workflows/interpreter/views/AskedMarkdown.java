@@ -1,0 +1,136 @@
+package dev.tasuki.workflows.interpreter.views;
+
+import static dev.tasuki.workflows.interpreter.views.MarkdownLine.code;
+import static dev.tasuki.workflows.interpreter.views.MarkdownLine.escape;
+import static dev.tasuki.workflows.interpreter.views.MarkdownLine.item;
+
+import dev.tasuki.runs.view.LocalTimes;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.asked.ApprovalCard;
+import dev.tasuki.runs.view.asked.AskedCard;
+import dev.tasuki.runs.view.asked.AskedChange;
+import dev.tasuki.runs.view.asked.CardRow;
+import dev.tasuki.runs.view.asked.FormCard;
+import dev.tasuki.runs.view.asked.HeldCard;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.workflows.interpreter.context.Run;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lays out what a run waits for as Markdown, with the commands that answer it. */
+record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
+  private static final int INPUT = 200;
+  private static final int ABOUT_A_FIELD = 300;
+
+  String text() {
+    List<String> paragraphs = new ArrayList<>();
+    view.questions().forEach(question -> paragraphs.addAll(request(question)));
+    view.forms().forEach(form -> paragraphs.addAll(form(form)));
+    view.held().forEach(held -> paragraphs.addAll(held(held)));
+    return paragraphs.stream()
+        .filter(paragraph -> !paragraph.isEmpty())
+        .map(paragraph -> paragraph + "\n\n")
+        .collect(Collectors.joining());
+  }
+
+  /** The commands stand before the changes, since a page that is too long is cut at its end. */
+  private List<String> request(RunView.Question question) {
+    ApprovalCard card = ApprovalCard.of(view, question, messages.language(), this::local);
+    List<String> changes = new ArrayList<>();
+    for (AskedChange change : card.changes()) {
+      changes.add(item(0) + escape(change.title() + " · " + change.riskAndUndo()));
+      change.effects().forEach(effect -> changes.add(item(1) + "→ " + escape(effect)));
+      changes.add(item(1) + inOneLine(change.details()) + input(change.step().input()));
+    }
+    for (ApprovalCard.Cleanup cleanup : card.cleanups()) {
+      changes.add(
+          item(0)
+              + escape(cleanup.title() + " · " + cleanup.step().action())
+              + input(cleanup.step().input()));
+    }
+    String answered = view.id() + ' ' + question.gate();
+    return List.of(
+        messages.text("question", escape(card.headline())),
+        rows(card),
+        commands(List.of("approve " + answered, "deny " + answered + " --reason …")),
+        "**" + card.lead() + "**",
+        String.join("\n", changes));
+  }
+
+  private List<String> form(RunView.Form form) {
+    FormCard card = FormCard.of(form, messages.language(), this::local);
+    List<String> items = new ArrayList<>();
+    for (FormCard.FieldLine field : card.fields()) {
+      String about = field.about().isEmpty() ? "" : " · " + Run.cut(field.about(), ABOUT_A_FIELD);
+      items.add(item(0) + code(field.name()) + ' ' + escape(field.type() + about));
+    }
+    card.checklist().forEach(one -> items.add(item(0) + "☐ " + escape(one)));
+    String checked = form.checklist().isEmpty() ? "" : " --checked";
+    return List.of(
+        messages.text("form", escape(card.headline())),
+        String.join("\n", items),
+        rows(card),
+        commands(List.of("answer " + view.id() + ' ' + form.path() + " FIELD=VALUE …" + checked)));
+  }
+
+  private List<String> held(RunView.Held held) {
+    HeldCard card = HeldCard.of(view, held, messages.language(), this::local);
+    String ways =
+        card.ways().stream()
+            .map(way -> item(0) + code(command(held, way.word())) + ' ' + way.meaning())
+            .collect(Collectors.joining("\n"));
+    return List.of(
+        messages.text("held", escape(card.headline())),
+        view.wrong().contains(held.why()) ? "" : escape(card.why()),
+        rows(card),
+        messages.text("answer"),
+        ways);
+  }
+
+  private String command(RunView.Held held, String way) {
+    String options =
+        switch (way) {
+          case "retry" -> held.changeable().isEmpty() ? "" : " [--input NAME=VALUE …]";
+          case "done" ->
+              (held.proof() ? " --proof REF" : "")
+                  + String.join("", held.needed().stream().map(f -> " " + f + "=VALUE").toList())
+                  + " --reason …";
+          default -> " --reason …";
+        };
+    return "tasuki " + way + ' ' + view.id() + ' ' + held.path() + options;
+  }
+
+  private String commands(List<String> commands) {
+    return messages.text("answer")
+        + "\n\n"
+        + commands.stream()
+            .map(command -> item(0) + code("tasuki " + command))
+            .collect(Collectors.joining("\n"));
+  }
+
+  /** A paragraph for each place that has rows. */
+  private static String rows(AskedCard card) {
+    return Stream.of(CardRow.Place.values())
+        .map(place -> inOneLine(card.rows(place)))
+        .filter(line -> !line.isEmpty())
+        .collect(Collectors.joining("\n\n"));
+  }
+
+  private static String inOneLine(List<CardRow> rows) {
+    return rows.stream()
+        .map(row -> "**" + row.label() + ":** " + escape(row.text()))
+        .collect(Collectors.joining(" · "));
+  }
+
+  private static String input(SortedMap<String, Object> input) {
+    return input.isEmpty() ? "" : " · " + MarkdownLine.values(input, INPUT);
+  }
+
+  private String local(String times) {
+    return LocalTimes.in(times, zone);
+  }
+}
