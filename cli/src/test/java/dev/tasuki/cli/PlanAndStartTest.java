@@ -38,8 +38,10 @@ class PlanAndStartTest {
                     "disruptive",
                     Optional.of("Drain n1?"),
                     "none: they run elsewhere",
-                    Text.EMPTY,
-                    List.of())),
+                    Text.of("none", "they run elsewhere"),
+                    List.of(),
+                    List.of(),
+                    false)),
             List.of(
                 new PlannedStep(
                     0,
@@ -86,17 +88,18 @@ class PlanAndStartTest {
     assertThat(run.code).isZero();
     assertThat(run.out)
         .contains("Environment: production, cluster prod-a")
-        .contains("not by the user who answers the form chosen")
+        .contains("Not by a user whose answer to a form the run relies on")
         .contains("drain: Evict [kubernetes.drain-node, disruptive]")
         .contains("no undo: They run elsewhere.")
         .contains("2 approvals, each by a different approver, from @sre")
-        .contains("one approval from @dba")
-        .contains("if you start the run: hanako, taro")
+        .contains("One approval from @dba")
+        .contains("If you start the run: hanako, taro")
         .contains("expires after 1h");
     assertThat(starter.requests).extracting(r -> r.line()).containsExactly("POST /api/v1/plans");
     assertThat(starter.bodies("POST").getFirst()).contains("\"node\":\"n1\"");
     String shortPlan = starter.run("plan", "node-replace").out;
-    assertThat(shortPlan).contains("May change:", "notReadyPercent = 40 (default: 20), on prod-a");
+    assertThat(shortPlan)
+        .contains("May change\n  Evict [", "notReadyPercent = 40 (default: 20), on prod-a");
     assertThat(run.out).startsWith(shortPlan + "Steps\n");
     assertThat(starter.run("plan", "node-replace", "--output", "json").out)
         .contains("\"gates\":[{\"step\":\"drain\"");
@@ -141,9 +144,9 @@ class PlanAndStartTest {
     assertThat(run.out)
         .containsSubsequence(
             "Environment: production, cluster prod-a",
-            "drain: Evict [kubernetes.drain-node, disruptive]",
-            "asks: Drain n1?",
-            "undo: none: they run elsewhere");
+            "Evict [kubernetes.drain-node, disruptive]",
+            "Asks first: Drain n1?",
+            "No undo: they run elsewhere");
     assertThat(starter.bodies("POST").getLast())
         .contains(
             "\"target\":\"prod-a\"",

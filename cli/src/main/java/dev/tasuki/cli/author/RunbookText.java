@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.cli.IndentedText;
 import dev.tasuki.cli.admin.PermissionsCommand;
 import dev.tasuki.cli.customise.SettingsText;
+import dev.tasuki.protocol.plan.ChangeList;
 import dev.tasuki.protocol.plan.PlannedChanges;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.GuardUse;
@@ -60,11 +61,9 @@ final class RunbookText {
     PinnedRunbook pinned = runbook.pin(language);
     List<PlannedStep> steps = PlannedSteps.of(pinned, Template::text);
     text.line(0, "");
-    new ChangesText(texts, text)
-        .write(
-            PlannedChanges.of(
-                pinned, KnownText.beforeAnyStart(pinned.definition(), texts.language())),
-            steps);
+    KnownText known = KnownText.beforeAnyStart(pinned.definition(), texts.language());
+    ChangesText.write(
+        ChangeList.of(PlannedChanges.of(pinned, known), steps, texts.language()), text);
     if (!definition.parameters().isEmpty()) {
       text.line(0, "");
       text.head(texts.text("describe.parameters"));

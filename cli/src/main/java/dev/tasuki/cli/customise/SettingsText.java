@@ -34,16 +34,11 @@ public final class SettingsText {
             .toList();
     if (!all.isEmpty()) {
       text.line(0, "");
-      write(runbook.definition().id(), all);
-    }
-  }
-
-  /** For a plan; nothing without settings. */
-  public void write(String runbook, List<AppliedSetting> settings) {
-    if (!settings.isEmpty()) {
       SettingLines lines = new SettingLines(texts.language());
       text.head(lines.heading());
-      lines.of(runbook, settings).forEach(line -> text.line(1, TerminalText.line(line)));
+      lines
+          .of(runbook.definition().id(), all)
+          .forEach(line -> text.line(1, TerminalText.line(line)));
     }
   }
 

@@ -3,14 +3,11 @@ package dev.tasuki.cli.run;
 import dev.tasuki.cli.IndentedText;
 import dev.tasuki.cli.author.ChangesText;
 import dev.tasuki.cli.author.StepText;
-import dev.tasuki.cli.customise.SettingsText;
 import dev.tasuki.protocol.api.PlanAnswer;
-import dev.tasuki.record.Target;
+import dev.tasuki.protocol.plan.PlanCard;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.type.DurationText;
-import java.util.LinkedHashMap;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 
 /** A plan for users: where, what would change and who may approve; whole, also every step. */
 final class PlanText {
@@ -24,11 +21,17 @@ final class PlanText {
 
   /** For the person who is about to start it. */
   String of(PlanAnswer plan) {
-    where(plan);
-    new ChangesText(texts, text).write(plan.changes(), plan.steps());
-    gates(plan);
-    new SettingsText(texts.language(), text).write(plan.runbook(), plan.settings());
-    open(plan);
+    PlanCard card = PlanCard.of(plan, texts.language());
+    text.head(clean(card.where()));
+    text.line(1, "%s (%s)".formatted(clean(plan.title()), clean(plan.runbook())));
+    card.parameters().forEach((name, value) -> text.line(1, clean(name) + " = " + clean(value)));
+    ChangesText.write(card.changes(), text);
+    if (!card.ruledOut().isEmpty()) {
+      text.line(1, card.ruledOut());
+    }
+    part(card.approvers(), this::approvers);
+    part(card.settings(), line -> text.line(1, clean(line)));
+    part(card.open(), line -> text.line(1, clean(line)));
     return text.toString();
   }
 
@@ -40,68 +43,17 @@ final class PlanText {
     return text.toString();
   }
 
-  private void where(PlanAnswer plan) {
-    Target target = plan.target();
-    text.head(
-        target.isPlace()
-            ? texts.text(
-                "plan.where",
-                clean(target.environment()),
-                clean(target.kind()),
-                clean(target.name()))
-            : texts.text("plan.nowhere"));
-    text.line(1, texts.text("plan.what", clean(plan.runbook()), clean(plan.title())));
-    plan.parameters().forEach((name, value) -> text.line(1, clean(name) + " = " + shown(value)));
-  }
-
-  private static String shown(Object value) {
-    return "".equals(value) ? "\"\"" : clean(String.valueOf(value));
-  }
-
-  private void open(PlanAnswer plan) {
-    if (!plan.open().isEmpty()) {
-      text.head(texts.text("start.open"));
-      plan.open().forEach(open -> text.line(1, clean(open)));
+  private <T> void part(PlanCard.Part<T> part, Consumer<T> item) {
+    if (!part.items().isEmpty()) {
+      text.head(part.heading());
+      part.items().forEach(item);
     }
   }
 
-  private void gates(PlanAnswer plan) {
-    if (!plan.gates().isEmpty()) {
-      text.head(texts.text("plan.gates"));
-      plan.gates().forEach(this::gate);
-    }
-  }
-
-  private void gate(PlanAnswer.Question gate) {
-    text.line(
-        1,
-        texts.text(
-            "plan.gate",
-            clean(gate.step()),
-            clean(gate.ask()),
-            ChangesText.risk(gate.risk(), texts),
-            clean(gate.target())));
-    if (gate.nobody().isPresent()) {
-      text.line(2, texts.text("plan.nobody", clean(gate.nobody().get())));
-      return;
-    }
-    gate.approvals().stream()
-        .collect(Collectors.groupingBy(groups -> groups, LinkedHashMap::new, Collectors.counting()))
-        .forEach(
-            (groups, number) ->
-                text.line(
-                    2, texts.text("plan.approvals", number, clean(String.join(", ", groups)))));
-    text.line(
-        2,
-        gate.people().isEmpty()
-            ? texts.text("plan.nobodyElse")
-            : texts.text("plan.people", clean(String.join(", ", gate.people()))));
-    if (!gate.forms().isEmpty()) {
-      text.line(2, texts.text("plan.forms", clean(String.join(", ", gate.forms()))));
-    }
-    gate.expires()
-        .ifPresent(
-            expires -> text.line(2, texts.text("plan.expires", DurationText.write(expires))));
+  private void approvers(PlanCard.Approvers approvers) {
+    text.line(1, clean(approvers.scope()));
+    approvers.requests().forEach(request -> text.line(1, clean(request)));
+    approvers.rules().forEach(rule -> text.line(2, clean(rule)));
   }
 
   private static String clean(String outside) {

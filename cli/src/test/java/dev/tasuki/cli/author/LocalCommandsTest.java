@@ -109,7 +109,7 @@ public class LocalCommandsTest {
     assertThat(run.out)
         .contains("node (name, required)")
         .contains("patience (duration, default 5m)")
-        .containsSubsequence("May change:", "asks: Drain ‹node›", "Parameters", "Steps")
+        .containsSubsequence("May change", "Asks first: Drain ‹node›", "Parameters", "Steps")
         .contains("undo: kubernetes.uncordon")
         .contains("aws: autoscaling:TerminateInstanceInAutoScalingGroup");
   }

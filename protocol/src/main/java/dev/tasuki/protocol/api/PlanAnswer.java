@@ -7,9 +7,7 @@ import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -46,19 +44,6 @@ public record PlanAnswer(
     settings = List.copyOf(settings);
   }
 
-  /** The changes, and those that read alike only once, with the conditions that they share. */
-  public List<Change> distinctChanges() {
-    Map<List<Object>, Change> distinct = new LinkedHashMap<>();
-    for (Change it : changes) {
-      String name = it.title().isEmpty() ? it.step() : it.title();
-      distinct.merge(
-          List.of(name, it.action(), it.risk(), it.gate().isPresent(), it.undo()),
-          it,
-          Change::alsoAs);
-    }
-    return List.copyOf(distinct.values());
-  }
-
   /**
    * One step that may change something.
    *
@@ -66,6 +51,8 @@ public record PlanAnswer(
    * @param gate the approval request that is asked before it; empty if none is
    * @param undo the action, or {@code none} with the reason, as the runbook says it
    * @param when the conditions without which it is not made, in words
+   * @param undoTitles of the steps, or the action, that take it back
+   * @param ruledOut whether the parameters keep this run from making it
    */
   public record Change(
       String step,
@@ -75,23 +62,14 @@ public record PlanAnswer(
       Optional<String> gate,
       String undo,
       @Beside Text undoText,
-      List<String> when) {
+      List<String> when,
+      List<String> undoTitles,
+      boolean ruledOut) {
     public Change {
-      // An older starter does not send it.
+      // An older starter does not send these.
+      undoTitles = List.copyOf(Objects.requireNonNullElse(undoTitles, List.of()));
       when = List.copyOf(Objects.requireNonNullElse(when, List.of()));
       undoText = Text.beside(undo, undoText);
-    }
-
-    private Change alsoAs(Change other) {
-      return new Change(
-          step,
-          title,
-          action,
-          risk,
-          gate,
-          undo,
-          undoText,
-          when.stream().filter(other.when::contains).toList());
     }
   }
 

@@ -7,23 +7,29 @@ import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.runbook.outline.Slot;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.KnownText;
 import dev.tasuki.runbook.plan.PlannedSteps;
+import dev.tasuki.runbook.plan.StepConditions;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.StepHeading;
+import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The steps of a runbook that may change something, as a plan lists them. */
 public final class PlannedChanges {
   private static final int LONGEST = 300;
 
+  private final PinnedRunbook runbook;
   private final KnownText known;
 
-  private PlannedChanges(KnownText known) {
+  private PlannedChanges(PinnedRunbook runbook, KnownText known) {
+    this.runbook = runbook;
     this.known = known;
   }
 
@@ -34,7 +40,7 @@ public final class PlannedChanges {
       if (placed.step() instanceof Step.Action action && !placed.unwinding()) {
         ActionFacts facts = runbook.facts(action.action(), action.with());
         if (facts.risk().changes()) {
-          changes.add(new PlannedChanges(known).change(placed, action, facts));
+          changes.add(new PlannedChanges(runbook, known).change(placed, action, facts));
         }
       }
     }
@@ -43,21 +49,69 @@ public final class PlannedChanges {
 
   private Change change(PlacedStep placed, Step.Action action, ActionFacts facts) {
     Text undo = undo(action, facts);
+    StepConditions conditions = StepConditions.of(placed, known);
     return new Change(
         action.name(),
-        action
-            .head()
-            .title()
-            .map(title -> shown(placed, title))
-            .or(action::awsOperation)
-            .orElseGet(
-                () -> StepHeading.untitled(action.kind(), action.action(), known.language())),
+        title(placed, action),
         action.action(),
         PlannedSteps.risk(action, facts).word(),
         placed.gated().flatMap(gated -> gated.step().gate().map(gate -> shown(gated, gate.ask()))),
         undo.english(),
         undo,
-        known.conditions(placed));
+        conditions.open(),
+        undoTitles(placed, action, facts),
+        conditions.ruledOut());
+  }
+
+  private String title(PlacedStep placed, Step step) {
+    Optional<String> written = step.head().title().map(title -> shown(placed, title));
+    if (step instanceof Step.Action action) {
+      return written
+          .or(action::awsOperation)
+          .orElseGet(() -> StepHeading.untitled(action.kind(), action.action(), known.language()));
+    }
+    return written.orElseGet(() -> StepHeading.untitled(step.kind(), "", known.language()));
+  }
+
+  private List<String> undoTitles(PlacedStep placed, Step.Action action, ActionFacts facts) {
+    if (action.undo().isPresent()) {
+      List<PlacedStep> steps = placed.inside(Slot.Kind.UNDO);
+      List<String> titles = undoTitles(steps);
+      return titles.isEmpty()
+          ? steps.stream().map(one -> title(one, one.step())).distinct().toList()
+          : titles;
+    }
+    return facts.inverse() instanceof Inverse.ByAction inverse
+        ? List.of(inverseTitle(action, inverse.action()))
+        : List.of();
+  }
+
+  private String inverseTitle(Step.Action action, String inverse) {
+    Messages messages = Messages.of(PlannedChanges.class, known.language());
+    if (messages.has("inverse." + inverse)) {
+      return messages.text("inverse." + inverse);
+    }
+    return inverse.equals(action.action())
+        ? messages.text("inverse")
+        : StepHeading.untitled(action.kind(), inverse, known.language());
+  }
+
+  /** Reads, checks and waits are left out, since they take nothing back. */
+  private List<String> undoTitles(List<PlacedStep> steps) {
+    List<String> titles = new ArrayList<>();
+    for (PlacedStep placed : steps) {
+      if (takesBack(placed.step())) {
+        titles.add(title(placed, placed.step()));
+      }
+      titles.addAll(undoTitles(placed.inside(Slot.Kind.BODY)));
+    }
+    return titles.stream().distinct().toList();
+  }
+
+  private boolean takesBack(Step step) {
+    return step instanceof Step.Action action
+        ? runbook.facts(action.action(), action.with()).risk().changes()
+        : step instanceof Step.Ask || step instanceof Step.Run;
   }
 
   private static Text undo(Step.Action action, ActionFacts facts) {

@@ -1,4 +1,7 @@
-/** The short plan of a runbook, which the starter answers and {@code describe} shows. */
+/**
+ * The short plan of a runbook. {@link dev.tasuki.protocol.plan.PlanCard} says what every front end
+ * shows of it.
+ */
 @NullMarked
 package dev.tasuki.protocol.plan;
 

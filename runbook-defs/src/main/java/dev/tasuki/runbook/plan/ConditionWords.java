@@ -7,10 +7,13 @@ import dev.tasuki.runbook.expression.ExpressionTree.Constant;
 import dev.tasuki.runbook.expression.ExpressionTree.Field;
 import dev.tasuki.runbook.expression.ExpressionTree.Items;
 import dev.tasuki.values.message.Messages;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Says a condition in words, such as {@code if there are no causes}. */
 final class ConditionWords {
@@ -19,7 +22,13 @@ final class ConditionWords {
       Pattern.compile(
           "size|orValue|value|string|int|double|duration|timestamp|quantity|_\\[\\??_]|_[-+*/%]_");
 
+  /** A pattern that only lists words. */
+  private static final Pattern WORDS = Pattern.compile("(?:\\(\\?i\\))?(\\w[\\w ?|]*)");
+
+  private static final Pattern KIND = Pattern.compile("([A-Z][A-Za-z]+)/");
+
   private final ValueSources sources;
+  private final ConditionPhrases phrases;
   private final ValueWords values;
   private final Terms terms;
   private final Messages messages;
@@ -36,6 +45,7 @@ final class ConditionWords {
     this.terms = new Terms(language);
     this.messages = Messages.of(ConditionWords.class, language);
     this.inBlock = inBlock;
+    this.phrases = new ConditionPhrases(sources, language, this::operand);
   }
 
   String of(Expression condition) {
@@ -58,41 +68,48 @@ final class ConditionWords {
    * @param around the word that joins it with its neighbours; empty if it has none
    */
   private String clause(ExpressionTree tree, boolean holds, String around) {
+    return phrases.of(tree, holds).orElseGet(() -> byNames(tree, holds, around));
+  }
+
+  private String byNames(ExpressionTree tree, boolean holds, String around) {
     if (tree instanceof Field field && field.reading() == ExpressionTree.Reading.ASKED) {
-      return say("present", holds, operand(tree));
+      return present(tree, holds);
+    }
+    Optional<Items> sought = sought(tree);
+    if (sought.isPresent()) {
+      return say("one-among", holds, subject(tree), operand(sought.get()));
     }
     if (!(tree instanceof Call call)) {
-      return isPlain(tree) ? flag(tree, holds) : say("fits", holds, values.noun(tree));
+      return isPlain(tree) ? flag(tree, holds) : fits(tree, holds);
     }
     if (call.arguments().isEmpty()) {
-      return say("fits", holds, values.noun(tree));
+      return fits(tree, holds);
     }
     ExpressionTree left = call.arguments().getFirst();
     ExpressionTree right = call.arguments().getLast();
-    boolean logical = List.of("!_", "_&&_", "_||_").contains(call.function());
-    if (!logical && !(isSize(left) && is(right, 0L)) && !(isPlain(left) && isPlain(right))) {
-      return say("fits", holds, values.noun(tree));
+    boolean logical = List.of("!_", "_&&_", "_||_", "_?_:_").contains(call.function());
+    if (!logical && !countsNone(left, right) && !(isPlain(left) && isPlain(right))) {
+      return fits(tree, holds);
     }
     return switch (call.function()) {
       case "!_" -> clause(left, !holds, around);
       case "_&&_" -> joined(left, right, holds, holds ? "and" : "or", around);
       case "_||_" -> joined(left, right, holds, holds ? "or" : "and", around);
+      case "_?_:_" -> either(left, call.arguments().get(1), right, holds, around);
       case "_==_" -> equal(left, right, holds);
       case "_!=_" -> equal(left, right, !holds);
       case "_>_" -> more(left, right, holds);
       case "_<=_" -> more(left, right, !holds);
-      case "_<_" -> say("less", holds, operand(left), operand(right));
-      case "_>=_" -> say("less", !holds, operand(left), operand(right));
-      case "@in" ->
-          right instanceof Items
-              ? say("one-of", holds, operand(left), operand(right))
-              : say("contains", holds, operand(right), operand(left));
-      case "startsWith" -> say("begins", holds, operand(left), operand(right));
-      case "endsWith" -> say("ends", holds, operand(left), operand(right));
-      case "contains" -> say("contains", holds, operand(left), operand(right));
-      case "hasValue" -> say("present", holds, operand(left));
+      case "_<_" -> say("less", holds, subject(left), subject(right));
+      case "_>=_" -> say("less", !holds, subject(left), subject(right));
+      case "@in" -> among(left, right, holds);
+      case "startsWith" -> begins(left, right, holds);
+      case "endsWith" -> say("ends", holds, subject(left), subject(right));
+      case "contains" -> say("contains", holds, subject(left), subject(right));
+      case "matches" -> matches(left, right, holds);
+      case "hasValue" -> present(left, holds);
       case "orValue", "value" -> clause(left, holds, around);
-      default -> say("fits", holds, values.noun(tree));
+      default -> fits(tree, holds);
     };
   }
 
@@ -110,11 +127,9 @@ final class ConditionWords {
       return say("set", holds, operand(tree));
     }
     String name = terms.flag(path.getLast());
-    Optional<String> step =
-        path.size() > 2 && path.getFirst().equals("steps")
-            ? sources.title(path.get(1))
-            : Optional.empty();
-    return step.isPresent() ? say("reports", holds, name, step.get()) : say("holds", holds, name);
+    return path.size() > 2 && path.getFirst().equals("steps")
+        ? say("reports", holds, name, values.step(path.get(1), sources))
+        : say("holds", holds, name);
   }
 
   private boolean isParameter(ExpressionTree tree) {
@@ -123,27 +138,113 @@ final class ConditionWords {
 
   private String joined(
       ExpressionTree left, ExpressionTree right, boolean holds, String word, String around) {
-    String both =
-        messages.text("when." + word, clause(left, holds, word), clause(right, holds, word));
+    return grouped(pair(word, clause(left, holds, word), clause(right, holds, word)), word, around);
+  }
+
+  private String either(
+      ExpressionTree test,
+      ExpressionTree then,
+      ExpressionTree otherwise,
+      boolean holds,
+      String around) {
+    String one = pair("and", clause(test, true, "and"), clause(then, holds, "and"));
+    String other = pair("and", clause(test, false, "and"), clause(otherwise, holds, "and"));
+    return grouped(
+        pair("or", grouped(one, "and", "or"), grouped(other, "and", "or")), "or", around);
+  }
+
+  private String pair(String word, String first, String second) {
+    return messages.text(
+        "when." + word, word.equals("and") ? terms.continued(first) : first, second);
+  }
+
+  private String grouped(String both, String word, String around) {
     return around.isEmpty() || around.equals(word) ? both : messages.text("when.group", both);
   }
 
   private String equal(ExpressionTree left, ExpressionTree right, boolean holds) {
-    if (left.path().equals(Optional.of("run.mode")) && is(right, "diagnose")) {
-      return say("diagnosing", holds);
-    }
     if (is(right, "")) {
-      return say("present", !holds, operand(left));
+      return present(left, !holds);
     }
-    return isSize(left) && is(right, 0L)
-        ? some(left, !holds)
-        : say("is", holds, operand(left), operand(right));
+    if (isState(left) && (is(right, "done") || is(right, "denied") || is(right, "not-run"))) {
+      return say("step-" + written((Constant) right), holds, step(left));
+    }
+    if (countsNone(left, right)) {
+      return some(left, !holds);
+    }
+    return subject(left).equals(subject(right))
+        ? say("same", holds, values.noun(left))
+        : say("is", holds, subject(left), subject(right));
+  }
+
+  private String among(ExpressionTree value, ExpressionTree list, boolean holds) {
+    if (!(list instanceof Items items)) {
+      return say("among", holds, subject(list), subject(value));
+    }
+    if (isState(value)
+        && items.items().stream().allMatch(item -> is(item, "skipped") || is(item, "not-run"))) {
+      return say("step-not-run", holds, step(value));
+    }
+    return say("one-of", holds, subject(value), operand(items));
+  }
+
+  /** A name that begins with {@code Deployment/} is that of a Deployment. */
+  private String begins(ExpressionTree name, ExpressionTree prefix, boolean holds) {
+    Matcher kind = KIND.matcher(prefix instanceof Constant constant ? written(constant) : "");
+    if (!kind.matches()) {
+      return say("begins", holds, subject(name), subject(prefix));
+    }
+    return say(
+        "kind", holds, subject(name), kind.group(1), kind.group(1).matches("[AEIOU].*") ? 1 : 0);
+  }
+
+  private String matches(ExpressionTree text, ExpressionTree pattern, boolean holds) {
+    Matcher words = WORDS.matcher(pattern instanceof Constant constant ? written(constant) : "");
+    if (!words.matches()) {
+      return fits(text, holds);
+    }
+    List<String> sought =
+        Stream.of(words.group(1).replace("?", "").split("\\|", -1))
+            .map(word -> messages.text("when.quoted", word))
+            .toList();
+    return say(
+        sought.size() == 1 ? "contains" : "contains-one", holds, subject(text), listed(sought));
+  }
+
+  /** The values that {@code list.exists(item, item in [...])} looks for. */
+  private static Optional<Items> sought(ExpressionTree tree) {
+    if (tree instanceof ExpressionTree.Loop loop
+        && is(loop.begins(), false)
+        && isPlain(loop.over())
+        && loop.step().inside().getLast() instanceof Call test
+        && test.function().equals("@in")
+        && test.arguments().getFirst().path().equals(Optional.of(loop.item()))
+        && test.arguments().getLast() instanceof Items items) {
+      return Optional.of(items);
+    }
+    return Optional.empty();
+  }
+
+  private String present(ExpressionTree value, boolean holds) {
+    return say(isParameter(value) ? "given" : "present", holds, subject(value));
+  }
+
+  private String fits(ExpressionTree value, boolean holds) {
+    return say("fits", holds, subject(value));
+  }
+
+  private static boolean isState(ExpressionTree tree) {
+    return tree.path().filter(path -> path.matches("state\\.\\w+")).isPresent();
+  }
+
+  private String step(ExpressionTree state) {
+    return values.step(ValueWords.path(state).getLast(), sources);
   }
 
   private String more(ExpressionTree left, ExpressionTree right, boolean holds) {
-    return isSize(left) && is(right, 0L)
+    return countsNone(left, right)
         ? some(left, holds)
-        : say("more", holds, operand(left), operand(right));
+        : say("more", holds, subject(left), subject(right));
   }
 
   /** A filtered list is not the list that its name stands for. */
@@ -153,10 +254,22 @@ final class ConditionWords {
     if (!isPlain(list)) {
       return say("fitting", holds, noun);
     }
-    if (isParameter(list)) {
-      return say("present", holds, operand(list));
-    }
-    return say(noun.endsWith("s") ? "some" : "present", holds, noun);
+    return noun.endsWith("s") && !isParameter(list)
+        ? say("some", holds, noun)
+        : present(list, holds);
+  }
+
+  /** An operand, with an article if it is a named value. */
+  private String subject(ExpressionTree tree) {
+    boolean named =
+        !isParameter(tree) && !ValueWords.path(tree).isEmpty() && !(tree instanceof Items);
+    return named ? messages.text("value.the", operand(tree)) : operand(tree);
+  }
+
+  private String listed(List<String> items) {
+    return items.stream()
+        .reduce((some, next) -> messages.text("when.list", some, next))
+        .orElse("[]");
   }
 
   private String operand(ExpressionTree tree) {
@@ -164,12 +277,8 @@ final class ConditionWords {
       case Constant constant ->
           constant.value() instanceof String text
               ? messages.text("when.quoted", text)
-              : constant.value().toString();
-      case Items items ->
-          items.items().stream()
-              .map(this::operand)
-              .reduce((some, next) -> messages.text("when.list", some, next))
-              .orElse("[]");
+              : written(constant);
+      case Items items -> listed(items.items().stream().map(this::operand).toList());
       case Call call when call.function().equals("duration") ->
           operand(call.arguments().getFirst());
       case Call call when call.function().matches("_[-+*/%]_") ->
@@ -185,11 +294,18 @@ final class ConditionWords {
     };
   }
 
-  private static boolean isSize(ExpressionTree tree) {
-    return tree instanceof Call call && call.function().equals("size");
+  /** Whether a size is compared with zero. */
+  static boolean countsNone(ExpressionTree left, ExpressionTree right) {
+    return left instanceof Call call && call.function().equals("size") && is(right, 0L);
   }
 
-  private static boolean is(ExpressionTree tree, Object value) {
+  static String written(Constant constant) {
+    return constant.value() instanceof Double number
+        ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
+        : constant.value().toString();
+  }
+
+  static boolean is(ExpressionTree tree, Object value) {
     return tree instanceof Constant constant && constant.value().equals(value);
   }
 

@@ -9,11 +9,11 @@ import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runbook.expression.TemplateText;
+import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
-import dev.tasuki.runbook.outline.Slot;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runs.terminal.TerminalText;
-import java.util.ArrayList;
+import dev.tasuki.values.message.Messages;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,16 +23,24 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The templates of a runbook on one line each, with the values that are known before it runs. */
 public final class KnownText implements ShownTemplates {
   private static final int LONGEST = 1_500;
+  private static final int NEAR = 20;
+  private static final Bindings NOTHING = Bindings.of(Map.of());
 
   private static final Pattern SENTENCE_END = Pattern.compile("[.?](?= )|[。？]");
+  private static final Pattern ALL_PARAMETERS =
+      Pattern.compile("\\bparams\\b(?!\\.\\??\\w+\\b(?!\\())");
   private static final Pattern PARAMETER = Pattern.compile("\\bparams\\.\\??(\\w+)");
 
+  private final Body body;
   private final Bindings known;
+
+  /** The parameters by which conditions are decided before the run. */
+  private final Bindings fixed;
+
   private final boolean expressions;
   private final Optional<Call> call;
   private final Locale language;
@@ -42,41 +50,63 @@ public final class KnownText implements ShownTemplates {
   /** The block whose inside this is, and the scope around it. */
   private record Call(Step.Block block, KnownText caller) {}
 
+  /** The steps of one runbook or block. */
+  private record Body(String file, List<Step> steps) {}
+
   private KnownText(
-      List<Step> body, Bindings known, boolean expressions, Optional<Call> call, Locale language) {
+      Body body,
+      Bindings known,
+      Bindings fixed,
+      boolean expressions,
+      Optional<Call> call,
+      Locale language) {
+    this.body = body;
+    this.fixed = fixed;
     this.known = known;
     this.expressions = expressions;
     this.call = call;
     this.language = language;
-    ValueSources sources = new ValueSources(body);
+    ValueSources sources = new ValueSources(body.file(), body.steps());
     this.words = new ValueWords(sources, language);
     this.conditionWords = new ConditionWords(sources, call.isPresent(), language);
   }
 
   /** What only the run will know is named in words, such as {@code ‹version›}. */
   public static KnownText inWords(RunbookDefinition runbook, Bindings known, Locale language) {
-    return new KnownText(body(runbook), known, false, Optional.empty(), language);
+    return new KnownText(body(runbook), known, NOTHING, false, Optional.empty(), language);
   }
 
   /** Where neither parameters nor a target are given. */
   public static KnownText beforeAnyStart(RunbookDefinition runbook, Locale language) {
-    return inWords(runbook, Bindings.of(Map.of()), language);
+    return inWords(runbook, NOTHING, language);
   }
 
   /** What only the run will know is its expression, in angle brackets. */
   public static KnownText withExpressions(
       RunbookDefinition runbook, Bindings known, Locale language) {
-    return new KnownText(body(runbook), known, true, Optional.empty(), language);
+    return new KnownText(body(runbook), known, NOTHING, true, Optional.empty(), language);
   }
 
-  private static List<Step> body(RunbookDefinition runbook) {
-    return runbook.body().stream().flatMap(phase -> phase.steps().stream()).toList();
+  private static Body body(RunbookDefinition runbook) {
+    return new Body(
+        runbook.id(), runbook.body().stream().flatMap(phase -> phase.steps().stream()).toList());
+  }
+
+  /** The same for a run that has exactly these parameters, so that they decide its conditions. */
+  public KnownText decidedBy(SortedMap<String, Object> parameters) {
+    return new KnownText(
+        body, known, Bindings.of(Map.of("params", parameters)), expressions, call, language);
   }
 
   @Override
-  public ShownTemplates inside(Step.Block block) {
+  public KnownText inside(Step.Block block) {
     return new KnownText(
-        block.steps(), known, expressions, Optional.of(new Call(block, this)), language);
+        new Body(block.block(), block.steps()),
+        known,
+        fixed,
+        expressions,
+        Optional.of(new Call(block, this)),
+        language);
   }
 
   @Override
@@ -88,22 +118,41 @@ public final class KnownText implements ShownTemplates {
     return language;
   }
 
-  /** The conditions without which a step is not reached, in words, the outermost first. */
-  public List<String> conditions(PlacedStep step) {
-    List<String> conditions = new ArrayList<>();
-    for (PlacedStep placed : step.outwards().reversed()) {
-      Optional<PlacedStep> around =
-          placed.around().filter(_ -> placed.slot().kind() == Slot.Kind.BODY);
-      if (around.isPresent() && around.get().step() instanceof Step.Choose choose) {
-        int part = placed.slot().part();
-        conditions.add(
-            part < choose.cases().size()
-                ? at(placed).when(choose.cases().get(part).when())
-                : conditionWords.otherwise());
-      }
-      placed.step().head().when().map(at(placed)::when).ifPresent(conditions::add);
+  @Override
+  public KnownText at(PlacedStep step) {
+    return Outline.block(step).map(call -> at(call).inside((Step.Block) call.step())).orElse(this);
+  }
+
+  /** When the last branch of a choice is taken. */
+  String otherwise() {
+    return conditionWords.otherwise();
+  }
+
+  /** Whether a condition holds whatever the run finds; empty if only the run can tell. */
+  Optional<Boolean> decided(Expression condition) {
+    if (ALL_PARAMETERS.matcher(condition.text()).find()) {
+      return Optional.empty();
     }
-    return conditions.stream().distinct().toList();
+    try {
+      return bindings(condition.text(), fixed).map(all -> Expressions.test(condition, all));
+    } catch (RunbookException needsTheRun) {
+      return Optional.empty();
+    }
+  }
+
+  /** Conditions in words that must all hold, as one phrase. */
+  public static String allOf(List<String> conditions, Locale language) {
+    Messages messages = Messages.of(KnownText.class, language);
+    return Terms.spaced(
+        conditions.stream()
+            .reduce((some, next) -> messages.text("when.all", some, next))
+            .orElse(""));
+  }
+
+  /** What a loop is said to go over, by the name of its item. */
+  public static String forEach(String item, Locale language) {
+    String name = new Terms(language).of(Terms.isThing(item) ? item : "item");
+    return Terms.spaced(Messages.of(KnownText.class, language).text("when.each", name));
   }
 
   @Override
@@ -112,19 +161,33 @@ public final class KnownText implements ShownTemplates {
   }
 
   private String filled(String template) {
-    return TemplateText.parse(template).parts().stream()
-        .map(
-            part ->
-                switch (part) {
-                  case TemplateText.Literal literal -> literal.text();
-                  case TemplateText.Code code -> value(code.text().strip());
-                })
-        .collect(Collectors.joining());
+    StringBuilder text = new StringBuilder();
+    String lastCode = "";
+    String lastValue = "";
+    int lastEnd = 0;
+    for (TemplateText.Part part : TemplateText.parse(template).parts()) {
+      switch (part) {
+        case TemplateText.Literal literal -> text.append(literal.text());
+        case TemplateText.Code code -> {
+          String value = value(code.text().strip());
+          // "From ‹version› to ‹version›" would read as no change.
+          boolean twin =
+              value.equals(lastValue)
+                  && !code.text().equals(lastCode)
+                  && text.length() - lastEnd <= NEAR;
+          text.append(twin ? words.another(value) : value);
+          lastCode = code.text();
+          lastValue = value;
+          lastEnd = text.length();
+        }
+      }
+    }
+    return text.toString();
   }
 
   private String value(String code) {
     try {
-      return bindings(code)
+      return bindings(code, known)
           .map(all -> Expressions.text(new Template("${" + code + "}"), all))
           // An empty parameter would leave a hole in its sentence.
           .map(
@@ -155,9 +218,9 @@ public final class KnownText implements ShownTemplates {
   }
 
   /** In a block, {@code params} are what its caller gives. Empty if one that is read is unknown. */
-  private Optional<Bindings> bindings(String code) {
+  private Optional<Bindings> bindings(String code, Bindings ofRun) {
     if (call.isEmpty()) {
-      return Optional.of(known);
+      return Optional.of(ofRun);
     }
     Step.Block block = call.get().block();
     List<String> names = PARAMETER.matcher(code).results().map(read -> read.group(1)).toList();
@@ -167,7 +230,7 @@ public final class KnownText implements ShownTemplates {
     for (Parameter parameter : read) {
       Object written = block.with().get(parameter.name());
       if (written != null) {
-        Optional<Bindings> outside = call.get().caller().bindings(written.toString());
+        Optional<Bindings> outside = call.get().caller().bindings(written.toString(), ofRun);
         if (outside.isEmpty()) {
           return Optional.empty();
         }
@@ -176,7 +239,7 @@ public final class KnownText implements ShownTemplates {
     }
     return Optional.of(ParameterValues.check(read, given))
         .filter(ParameterValues.Checked::ok)
-        .map(checked -> known.with("params", ParameterValues.bind(read, checked.values())));
+        .map(checked -> ofRun.with("params", ParameterValues.bind(read, checked.values())));
   }
 
   /** The sentences at the beginning of a text that fit into a box of a chart; at least one. */

@@ -16,6 +16,24 @@ final class Terms {
           "(?<=[A-Za-z0-9])(?=[\\p{IsHan}\\p{IsKatakana}\\p{IsHiragana}])|(?<=[\\p{IsHan}\\p{IsKatakana}\\p{IsHiragana}ー])(?=[A-Za-z0-9])");
   private static final Map<String, Term> ALL = read();
 
+  /** How the end of a Japanese clause changes if another follows; the first that fits counts. */
+  private static final List<Map.Entry<String, String>> CONTINUED =
+      List.of(
+          Map.entry("ていない", "ておらず"),
+          Map.entry("ている", "ており"),
+          Map.entry("しない", "せず"),
+          Map.entry("でない", "でなく"),
+          Map.entry("がない", "がなく"),
+          Map.entry("にない", "になく"),
+          Map.entry("ない", "ず"),
+          Map.entry("ある", "あり"),
+          Map.entry("する", "し"),
+          Map.entry("れる", "れ"),
+          Map.entry("きる", "き"),
+          Map.entry("る", "り"),
+          Map.entry("す", "し"),
+          Map.entry("い", "く"));
+
   private final boolean japanese;
 
   private record Term(boolean vague, String english, String japanese) {}
@@ -64,6 +82,16 @@ final class Terms {
   /** The name of a value that is true or false. The English of the table is that of a thing. */
   String flag(String name) {
     return japanese ? of(name) : String.join(" ", words(name));
+  }
+
+  /** A clause in the form that "and" can follow. */
+  String continued(String clause) {
+    for (Map.Entry<String, String> end : CONTINUED) {
+      if (japanese && clause.endsWith(end.getKey())) {
+        return clause.substring(0, clause.length() - end.getKey().length()) + end.getValue();
+      }
+    }
+    return clause;
   }
 
   private static List<String> words(String name) {

@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Where the names in the expressions of one runbook, or of one block, get their values. */
 final class ValueSources {
+  private final String file;
   private final Map<String, Step> steps = new HashMap<>();
   private final Map<String, Expression> variables = new HashMap<>();
 
   /** An expression, and the sources of the names in it. */
   record Source(ExpressionTree tree, ValueSources scope) {}
 
-  ValueSources(List<Step> body) {
+  ValueSources(String file, List<Step> body) {
+    this.file = file;
     body.forEach(this::add);
   }
 
@@ -42,18 +44,39 @@ final class ValueSources {
     }
     return switch (steps.get(path.get(1))) {
       case Step.Block block ->
-          source(block.outputs().get(path.get(2)), new ValueSources(block.steps()));
+          source(block.outputs().get(path.get(2)), new ValueSources(block.block(), block.steps()));
       case Step.Action action -> source(action.keep().get(path.get(2)), this);
       case null, default -> Optional.empty();
     };
   }
 
-  /** The title of a step, if it has one without values. */
-  Optional<String> title(String id) {
-    return Optional.ofNullable(steps.get(id))
-        .flatMap(step -> step.head().title())
-        .map(Template::text)
-        .filter(title -> !title.contains("${"));
+  /** The id of the runbook or block. */
+  String file() {
+    return file;
+  }
+
+  /** The action or block of which a path below {@code steps} names an output. */
+  Optional<String> giver(List<String> path) {
+    if (path.size() < 3) {
+      return Optional.empty();
+    }
+    return switch (steps.get(path.get(1))) {
+      case Step.Block block -> Optional.of(block.block());
+      case Step.Action action when !action.keep().containsKey(path.get(2)) ->
+          Optional.of(action.action());
+      case null, default -> Optional.empty();
+    };
+  }
+
+  /** The title of a step, or else that of the first step in it that has one. */
+  Optional<Template> title(String id) {
+    return Optional.ofNullable(steps.get(id)).flatMap(ValueSources::title);
+  }
+
+  private static Optional<Template> title(Step step) {
+    return step.head()
+        .title()
+        .or(() -> step.children().stream().flatMap(child -> title(child).stream()).findFirst());
   }
 
   private static Optional<Source> source(@Nullable Expression written, ValueSources scope) {

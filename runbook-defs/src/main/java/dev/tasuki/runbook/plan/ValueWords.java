@@ -1,15 +1,18 @@
 package dev.tasuki.runbook.plan;
 
+import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.ExpressionTree;
 import dev.tasuki.runbook.expression.ExpressionTree.Call;
 import dev.tasuki.runbook.expression.ExpressionTree.Constant;
 import dev.tasuki.runbook.expression.ExpressionTree.Field;
 import dev.tasuki.runbook.expression.ExpressionTree.Loop;
 import dev.tasuki.runbook.expression.ExpressionTree.Name;
+import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.values.message.Messages;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says what an expression will give, such as {@code ‹version›} for {@code steps.fn.version}. */
@@ -21,7 +24,7 @@ final class ValueWords {
   private static final Set<String> FORMS = Set.of("en", "ja", "inWords");
 
   /** Fields that read worse with the name of their owner. */
-  private static final Set<String> UNQUALIFIED = Set.of("before", "after", "object", "most");
+  private static final Set<String> UNQUALIFIED = Set.of("before", "after", "object");
 
   private static final int MOST_SOURCES = 5;
 
@@ -82,6 +85,14 @@ final class ValueWords {
         + (one.equals(other) ? one.strip() : messages.text("value.either", bare(one), bare(other)));
   }
 
+  /** What stands for a second value of the same name. A known value stays as it is. */
+  String another(String said) {
+    String name = bare(said);
+    return name.equals(said.strip())
+        ? said
+        : messages.text("value", Terms.spaced(messages.text("value.another", name)));
+  }
+
   private static String bare(String text) {
     return text.strip().replaceFirst("^‹([^‹›]*)›$", "$1");
   }
@@ -121,8 +132,7 @@ final class ValueWords {
       return new Noun(messages.text("value.now"), false);
     }
     if (path.size() == 2 && path.getFirst().equals("state")) {
-      return new Noun(
-          messages.text("value.state", scope.title(last).orElseGet(() -> terms.of(last))), false);
+      return new Noun(messages.text("value.state", step(last, scope)), false);
     }
     String owner = path.size() > 1 ? path.get(path.size() - 2) : "";
     if (!Terms.isVague(last)
@@ -162,5 +172,26 @@ final class ValueWords {
         .filter(path -> !path.isEmpty())
         .findFirst()
         .orElse(List.of());
+  }
+
+  /** A step by its title, in quotes; never by its id. */
+  String step(String id, ValueSources scope) {
+    return scope
+        .title(id)
+        .map(title -> messages.text("when.quoted", inTitle(title)))
+        .orElseGet(() -> messages.text("value.step"));
+  }
+
+  /** A title may name the state of a step, which is not followed any further. */
+  private String inTitle(Template title) {
+    return TemplateText.parse(title.text()).parts().stream()
+        .map(
+            part ->
+                switch (part) {
+                  case TemplateText.Literal literal -> literal.text();
+                  case TemplateText.Code code ->
+                      inText(code.text().contains("state") ? "" : code.text());
+                })
+        .collect(Collectors.joining());
   }
 }

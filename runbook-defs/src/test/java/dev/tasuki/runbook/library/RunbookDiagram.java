@@ -6,6 +6,7 @@ import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedStep.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
@@ -90,7 +91,16 @@ final class RunbookDiagram {
       open = labelled(node("{{%s}}", step.gate().get(), open), language.say("approved", "承認"));
     }
     return switch (step.kind()) {
-      case ACTION, RUN ->
+      case RUN ->
+          draw(
+              inside(tree),
+              node(
+                  "(%s)",
+                  step.title().isEmpty()
+                      ? language.say("Run the runbook %s", "ランブック %s を実行").formatted(name)
+                      : name,
+                  open));
+      case ACTION ->
           draw(inside(tree), node(RunbookPage.changes(step) ? "[%s]" : "(%s)", name, open));
       case ASK -> node("{{%s}}", step.title().isEmpty() ? step.words().get(1) : name, open);
       case FINISH -> {
@@ -112,7 +122,8 @@ final class RunbookDiagram {
       case LOOP ->
           draw(
               inside(tree),
-              labelled(open, language.say("each %s", "%s ごと").formatted(step.words().getFirst())));
+              labelled(
+                  open, KnownText.forEach(step.words().getFirst(), Locale.of(language.code()))));
       case FINALLY ->
           draw(inside(tree), labelled(open, language.say("also after a failure", "失敗した場合も実行")));
       default -> draw(inside(tree), open);
@@ -135,7 +146,7 @@ final class RunbookDiagram {
     return draw(lastly, open);
   }
 
-  private static List<Arrow> labelled(List<Arrow> arrows, String label) {
+  private List<Arrow> labelled(List<Arrow> arrows, String label) {
     return arrows.stream()
         .map(
             one ->
@@ -143,7 +154,7 @@ final class RunbookDiagram {
                     one.from(),
                     one.label().isEmpty() || one.label().endsWith(label)
                         ? label
-                        : one.label() + ", " + label))
+                        : one.label() + language.say("; ", "、") + label))
         .toList();
   }
 

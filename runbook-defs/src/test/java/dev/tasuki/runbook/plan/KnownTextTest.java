@@ -100,4 +100,14 @@ class KnownTextTest {
     assertThat(titles(KnownText.beforeAnyStart(runbook().definition(), Locale.ENGLISH)))
         .containsExactly("‹name› for ‹ID›", "‹node pool›, ‹ID›, 1m30s");
   }
+
+  @Test
+  void twoValuesOfOneNameDoNotReadAsTheSameValue() {
+    KnownText known = KnownText.beforeAnyStart(runbook().definition(), Locale.ENGLISH);
+
+    assertThat(known.of(new Template("From ${steps.a.version} to ${vars.version}")))
+        .isEqualTo("From ‹version› to ‹another version›");
+    assertThat(known.of(new Template("${vars.node}, only ${vars.node}")))
+        .isEqualTo("‹node›, only ‹node›");
+  }
 }

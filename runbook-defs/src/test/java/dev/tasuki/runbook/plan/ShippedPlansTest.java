@@ -33,7 +33,7 @@ final class ShippedPlansTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"en", "ja"})
-  void noTextHasAHoleOrAnExpressionAndEveryConditionIsSaid(String language) {
+  void noTextHasAHoleAnExpressionOrAStepIdAndEveryConditionIsSaid(String language) {
     for (String id : SHIPPED.runbooks().keySet()) {
       List<PlannedStep> steps = steps(id, language);
       assertThat(
@@ -44,6 +44,17 @@ final class ShippedPlansTest {
                           text.matches("(?s).*(…|‹›|\\$\\{|&&|\\b(steps|vars|params)\\.\\w).*")))
           .as(id)
           .isEmpty();
+      for (PlannedStep step : steps) {
+        if (step.kind() != PlannedStep.Kind.FIELD && !step.step().isEmpty()) {
+          assertThat(step.title()).as(id).isNotEqualTo(step.step());
+          assertThat(steps.stream().map(PlannedStep::whenInWords))
+              .as(id)
+              .noneMatch(
+                  when ->
+                      when.contains("“" + step.step() + "” has ")
+                          || when.contains("“" + step.step() + "” was "));
+        }
+      }
       assertThat(steps)
           .as(id)
           .noneMatch(step -> step.when().isPresent() && step.whenInWords().isEmpty());
@@ -57,7 +68,9 @@ final class ShippedPlansTest {
     assertThat(
             Outline.of(pinned.definition()).placedSteps().stream()
                 .filter(placed -> placed.step().gate().isPresent())
-                .map(known::conditions))
-        .contains(List.of("if fix is “memory”"), List.of("if the parameter skipRecords is true"));
+                .map(placed -> StepConditions.of(placed, known).open()))
+        .contains(
+            List.of("if the function runs out of memory"),
+            List.of("if the parameter skipRecords is true"));
   }
 }

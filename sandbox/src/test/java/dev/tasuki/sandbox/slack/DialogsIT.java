@@ -374,7 +374,7 @@ class DialogsIT {
     String plan = fixture.told(SlackFixture.ALICE, 1);
     assertThat(plan)
         .contains("Nothing was started yet", "production", "prod-a", "Evict the pods")
-        .contains("does not ask first", "*Reason:* ill", "*Incident:* I-1", "Marked as a drill");
+        .contains("*Does not ask first*", "*Reason:* ill", "*Incident:* I-1", "Marked as a drill");
     assertThat(fixture.service.starts).isEmpty();
 
     Matcher again = Pattern.compile("`/runbook (start .*confirm:[0-9a-f]+:)`").matcher(plan);

@@ -2,7 +2,8 @@ package dev.tasuki.starter.agent;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.protocol.api.PlanAnswer;
-import dev.tasuki.runbook.customise.SettingLines;
+import dev.tasuki.protocol.plan.ChangeRow;
+import dev.tasuki.protocol.plan.PlanCard;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.starter.library.StartableRunbook;
@@ -53,17 +54,39 @@ final class LibraryAnswers {
     }
   }
 
-  record Plan(String runbook, String target, List<Change> changes, List<String> settings) {
+  record Plan(
+      String runbook,
+      String target,
+      List<Change> changes,
+      List<String> settings,
+      List<String> runbooks,
+      List<PlanCard.Approvers> approvers) {
     static Plan of(PlanAnswer plan) {
+      PlanCard card = PlanCard.of(plan, Locale.ENGLISH);
       return new Plan(
           plan.runbook(),
           plan.target().name(),
-          plan.changes().stream()
-              .map(it -> new Change(it.title(), it.action(), it.risk(), it.undo()))
-              .toList(),
-          new SettingLines(Locale.ENGLISH).of(plan.runbook(), plan.settings()));
+          plan.changes().stream().map(Change::of).toList(),
+          card.settings().items(),
+          card.changes().runbooks(),
+          card.approvers().items());
     }
   }
 
-  record Change(String title, String action, String risk, String undo) {}
+  /**
+   * One change of a plan.
+   *
+   * @param details when it is made, what is asked before it, and what takes it back
+   */
+  record Change(String title, String action, String risk, String undo, List<String> details) {
+    static Change of(PlanAnswer.Change it) {
+      ChangeRow row = ChangeRow.of(it, false, Locale.ENGLISH);
+      return new Change(
+          row.title(),
+          row.action(),
+          row.risk(),
+          it.undo(),
+          it.ruledOut() ? List.of(row.when()) : row.details());
+    }
+  }
 }

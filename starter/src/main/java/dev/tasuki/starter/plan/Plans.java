@@ -38,11 +38,12 @@ public final class Plans {
       Gates gates,
       List<String> open,
       Locale language) {
+    SortedMap<String, Object> bound = ParameterValues.bind(changing.definition(), parameters);
     Bindings bindings =
         Bindings.of(
             Map.of(
                 "params",
-                ParameterValues.bind(changing.definition(), parameters),
+                bound,
                 "target",
                 new TreeMap<String, Object>(
                     Map.of(
@@ -59,13 +60,15 @@ public final class Plans {
                         "eks",
                         target.eks().orElse("")))));
 
+    KnownText known = KnownText.inWords(changing.definition(), bindings, language);
     return new PlanAnswer(
         runbook.definition().id(),
         runbook.definition().title(),
         runbook.digest(),
         target,
         parameters,
-        PlannedChanges.of(changing, KnownText.inWords(changing.definition(), bindings, language)),
+        // The targets of a ring may have settings of their own, so nothing is ruled out there.
+        PlannedChanges.of(changing, changing.equals(runbook) ? known.decidedBy(bound) : known),
         PlannedSteps.of(
             runbook, KnownText.withExpressions(runbook.definition(), bindings, language)),
         gates.of(runbook, KnownText.inWords(runbook.definition(), bindings, language)),

@@ -898,6 +898,8 @@ components:
               undo: { type: string }
               undoText: { $ref: "#/components/schemas/Text" }
               when: { type: array, description: "The conditions without which it is not made, in words.", items: { type: string } }
+              undoTitles: { type: array, description: "The titles of the steps that take it back.", items: { type: string } }
+              ruledOut: { type: boolean, description: "Whether the parameters keep this run from making it." }
         steps:
           type: array
           description: "Everything that may run, as far as it is known, in the order of the file."
@@ -1258,6 +1260,7 @@ components:
             cause: { $ref: "#/components/schemas/FindingText" }
             series: { $ref: "#/components/schemas/FindingSeries" }
             recovery: { $ref: "#/components/schemas/FindingText" }
+        stepTitles: { type: object, additionalProperties: { $ref: "#/components/schemas/Text" } }
     IncidentTodo:
       type: object
       properties:
@@ -1617,6 +1620,7 @@ components:
         diagnosis: { type: string }
         finding: { type: string }
         openedBy: { $ref: "#/components/schemas/Person" }
+        parts: { $ref: "#/components/schemas/RunFinding" }
     RunFinding:
       type: object
       properties:
@@ -1652,10 +1656,11 @@ components:
               after: { type: string }
         series: { type: array, items: { $ref: "#/components/schemas/FindingSeries" } }
         leads: { type: array, items: { $ref: "#/components/schemas/FindingText" } }
-        unchecked: { type: array, items: { type: string } }
+        unchecked: { type: array, items: { $ref: "#/components/schemas/FindingText" } }
         recovery:
           type: object
           properties:
             gone: { type: boolean }
             summary: { $ref: "#/components/schemas/FindingText" }
             series: { $ref: "#/components/schemas/FindingSeries" }
+        remark: { $ref: "#/components/schemas/Text" }

@@ -218,7 +218,9 @@ class FailureRowsTest {
             Optional.of("Go?").filter(_ -> gated),
             "",
             Text.EMPTY,
-            List.of());
+            List.of(),
+            List.of(),
+            false);
     return FixStarts.asksFirst(
         new PlanAnswer(
             "r",

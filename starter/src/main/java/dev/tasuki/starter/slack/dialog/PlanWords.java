@@ -1,65 +1,50 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartRequest;
-import dev.tasuki.record.Target;
-import dev.tasuki.runbook.customise.SettingLines;
-import dev.tasuki.runbook.definition.RunbookDefinition;
-import dev.tasuki.runs.view.RunState;
+import dev.tasuki.protocol.plan.ChangeRow;
+import dev.tasuki.protocol.plan.PlanCard;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackText;
-import dev.tasuki.slack.run.ApprovalRequestMessage;
-import dev.tasuki.slack.run.RunMessage;
-import dev.tasuki.starter.text.ParameterText;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The plan of a start, for the person who asks for it in Slack. */
+/** Lays out the plan of a start, for the person who asks for it in Slack. */
 final class PlanWords {
   private static final int MOST = 15;
   private static final int LONGEST = 300;
 
   private final Messages messages;
+  private final List<String> lines = new ArrayList<>();
 
-  PlanWords(Messages messages) {
+  private PlanWords(Messages messages) {
     this.messages = messages;
   }
 
-  List<String> of(PlanAnswer plan, RunbookDefinition runbook, StartRequest request) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        messages.text(
-            "plan.what", shown(runbook.title()), SlackText.code(plan.runbook(), LONGEST)));
-    Target target = plan.target();
-    lines.add(
-        target.isPlace()
-            ? messages.text(
-                "plan.where",
-                shown(target.environment()),
-                messages.text("kind." + target.kind()),
-                shown(target.name()))
-            : messages.text("plan.nowhere"));
-    if (!plan.parameters().isEmpty()) {
-      lines.add(messages.text("plan.with"));
-    }
-    runbook
-        .parameters()
+  static List<String> of(PlanAnswer plan, String title, StartRequest request, Messages messages) {
+    PlanWords words = new PlanWords(messages);
+    PlanCard card = PlanCard.of(plan, messages.language());
+    words.lines.add("*%s* (%s)".formatted(shown(title), SlackText.code(plan.runbook(), LONGEST)));
+    words.lines.add("*" + shown(card.where()) + "*");
+    card.parameters()
         .forEach(
-            parameter ->
-                Optional.ofNullable(plan.parameters().get(parameter.name()))
-                    .ifPresent(
-                        value ->
-                            lines.add(
-                                "    • "
-                                    + SlackText.code(
-                                        parameter.name()
-                                            + "="
-                                            + ParameterText.text(parameter, value),
-                                        4 * LONGEST))));
+            (name, value) ->
+                words.lines.add("    • " + SlackText.code(name + "=" + value, 4 * LONGEST)));
+    words.request(request);
+    words.changes(card);
+    words.part(
+        card.approvers(),
+        one -> shown(one.scope()) + below(one.rules().stream().map(PlanWords::shown)));
+    words.part(card.settings(), PlanWords::shown);
+    words.part(card.open(), PlanWords::shown);
+    return words.lines;
+  }
+
+  private void request(StartRequest request) {
     request
         .reason()
         .filter(text -> !text.isBlank())
@@ -68,92 +53,41 @@ final class PlanWords {
     if (request.drill().orElse(false)) {
       lines.add(messages.text("plan.drill"));
     }
-    lines.add(messages.text(plan.changes().isEmpty() ? "plan.nothing" : "plan.changes"));
-    // Branches of a runbook often have the same steps and the same approvers.
-    List<String> changes = plan.distinctChanges().stream().map(this::change).distinct().toList();
-    changes.stream().limit(MOST).forEach(change -> lines.add("• " + change));
-    more(lines, changes.size());
-    lines.addAll(
-        Lines.first(plan.gates().stream().map(this::gate).distinct().toList(), MOST, messages));
-    settings(lines, plan);
-    if (!plan.open().isEmpty()) {
-      lines.add(messages.text("start.open"));
-      plan.open().stream().limit(MOST).forEach(open -> lines.add("    • " + open(open)));
-      more(lines, plan.open().size());
-    }
-    return lines;
   }
 
-  private void settings(List<String> lines, PlanAnswer plan) {
-    if (!plan.settings().isEmpty()) {
-      SettingLines words = new SettingLines(messages.language());
-      lines.add("*" + words.heading() + ":*");
-      words.of(plan.runbook(), plan.settings()).stream()
-          .limit(MOST)
-          .forEach(line -> lines.add("    • " + shown(line)));
-      more(lines, plan.settings().size());
+  private void changes(PlanCard card) {
+    lines.add("*" + card.changes().heading() + "*");
+    bullets(card.changes().rows().stream().map(PlanWords::change));
+    bullets(card.changes().runbooks().stream().map(PlanWords::shown));
+    if (!card.ruledOut().isEmpty()) {
+      lines.add(card.ruledOut());
     }
   }
 
-  /** A line about another open run, with its state in the reader's language. */
-  String open(String line) {
-    String said = line;
-    Messages texts = Messages.of(RunMessage.class, messages.language());
-    for (RunState state : RunState.values()) {
-      said =
-          said.replace(
-              " · " + state.word() + " · ", " · " + texts.text("state." + state.word()) + " · ");
-    }
-    return shown(said);
+  private static String change(ChangeRow row) {
+    String approval = row.unasked() ? "*" + row.approval() + "*" : row.approval();
+    return shown(row.title())
+        + below(Stream.of(shown(row.riskInWords()), approval, shown(row.undo())))
+        + (row.when().isEmpty() ? "" : below(Stream.of(shown(row.when()))));
   }
 
-  private void more(List<String> lines, int all) {
-    if (all > MOST) {
-      lines.add("    " + messages.text("more", Integer.toString(all - MOST)));
+  private <T> void part(PlanCard.Part<T> part, Function<T, String> item) {
+    if (!part.items().isEmpty()) {
+      lines.add("*" + part.heading() + "*");
+      bullets(part.items().stream().map(item));
     }
   }
 
-  private String change(PlanAnswer.Change change) {
-    return change.when().isEmpty()
-        ? what(change)
-        : what(change)
-            + "\n    "
-            + messages.text("plan.when", shown(String.join(" · ", change.when())));
+  private void bullets(Stream<String> items) {
+    lines.addAll(Lines.first(items.distinct().map(item -> "• " + item).toList(), MOST, messages));
   }
 
-  private String what(PlanAnswer.Change change) {
-    String what = change.title().isEmpty() ? change.step() : change.title();
-    if (!Bookkeeping.changesSystem(change.action()) && change.gate().isEmpty()) {
-      return messages.text("plan.records", shown(what));
-    }
-    return messages.text(
-        change.gate().isPresent() ? "plan.asked" : "plan.unasked",
-        shown(what),
-        risk(change.risk()),
-        change.undoText().argumentOf("none", 0).isPresent()
-                || change.undoText().equals(Text.of("none.2"))
-            ? messages.text("plan.no-undo")
-            : shown(change.undoText().in(messages.language())));
-  }
-
-  private String gate(PlanAnswer.Question gate) {
-    String who =
-        gate.nobody()
-            .orElseGet(
-                () ->
-                    gate.people().isEmpty()
-                        ? messages.text("plan.nobody")
-                        : String.join(", ", gate.people()));
-    return messages.text(
-        "plan.gate", risk(gate.risk()), Integer.toString(gate.approvals().size()), shown(who));
+  private static String below(Stream<String> details) {
+    return "\n    "
+        + details.filter(detail -> !detail.isEmpty()).collect(Collectors.joining(" · "));
   }
 
   private static String shown(String text) {
     return SlackText.line(text, LONGEST);
-  }
-
-  private String risk(String word) {
-    return Messages.of(RunMessage.class, messages.language())
-        .text("risk." + ApprovalRequestMessage.risk(word).word());
   }
 }

@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.protocol.plan.PlanCard;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.Parameter;
@@ -180,7 +181,7 @@ record StartDialog(
   }
 
   private List<String> words(PersonRequest visit, PlanAnswer plan, StartRequest request) {
-    return new PlanWords(visit.texts()).of(plan, form.runbook(visit, plan.runbook()), request);
+    return PlanWords.of(plan, form.runbook(visit, plan.runbook()).title(), request, visit.texts());
   }
 
   private SlackReply start(PersonRequest visit, Shown shown) {
@@ -193,10 +194,12 @@ record StartDialog(
     if (!answer.open().isEmpty()) {
       lines.add(visit.text("start.open"));
     }
-    PlanWords words = new PlanWords(visit.texts());
+    Locale language = visit.texts().language();
     lines.addAll(
         Lines.first(
-            answer.open().stream().map(open -> "• " + words.open(open)).toList(),
+            answer.open().stream()
+                .map(open -> "• " + SlackText.line(PlanCard.openRun(open, language), 300))
+                .toList(),
             5,
             visit.texts()));
     return SlackReply.Said.of(

@@ -1,0 +1,169 @@
+package dev.tasuki.protocol.plan;
+
+import dev.tasuki.protocol.api.PlanAnswer;
+import dev.tasuki.protocol.api.PlanAnswer.Change;
+import dev.tasuki.protocol.api.PlanAnswer.Question;
+import dev.tasuki.record.Target;
+import dev.tasuki.runbook.customise.SettingLines;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.StepHeading;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.type.DurationText;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * What the terminal, Slack, the console and agents show of a plan, in one language. They only lay
+ * it out. Nothing is escaped, and what does not apply is empty.
+ *
+ * @param where the target, with its environment
+ * @param parameters their values, as users write them
+ * @param ruledOut says how many changes are not listed, since the parameters rule them out
+ * @param settings what tasuki.yml has changed of the runbook
+ * @param open other open runs on the target
+ */
+public record PlanCard(
+    String where,
+    SortedMap<String, String> parameters,
+    ChangeList changes,
+    String ruledOut,
+    Part<Approvers> approvers,
+    Part<String> settings,
+    Part<String> open) {
+  private static final Pattern STORED_DURATION =
+      Pattern.compile("PT(?=\\d)(\\d{1,9}H)?(\\d{1,9}M)?(\\d{1,9}S)?");
+
+  /** A heading, which is shown only if there is something below it. */
+  public record Part<T>(String heading, List<T> items) {}
+
+  /**
+   * Who may approve the requests that have the same rules.
+   *
+   * @param scope their risk and target
+   * @param requests their texts; empty if the scope tells them from the others
+   */
+  public record Approvers(String scope, List<String> requests, List<String> rules) {}
+
+  public static PlanCard of(PlanAnswer plan, Locale language) {
+    Messages messages = Messages.of(PlanCard.class, language);
+    SettingLines settings = new SettingLines(language);
+    SortedMap<String, String> parameters = new TreeMap<>();
+    plan.parameters().forEach((name, value) -> parameters.put(name, written(value)));
+    long ruledOut = plan.changes().stream().filter(Change::ruledOut).count();
+    return new PlanCard(
+        where(plan.target(), messages),
+        parameters,
+        ChangeList.of(plan.changes(), plan.steps(), language),
+        ruledOut == 0 ? "" : messages.text("ruled-out", ruledOut),
+        new Part<>(messages.text("approvers"), approvers(plan, messages)),
+        new Part<>(settings.heading(), settings.of(plan.runbook(), plan.settings())),
+        new Part<>(
+            messages.text("open"),
+            plan.open().stream().map(line -> openRun(line, language)).toList()));
+  }
+
+  /** A line of the API about another open run, with its state in the reader's language. */
+  public static String openRun(String line, Locale language) {
+    Messages states = Messages.of(StepHeading.class, language);
+    String said = line;
+    for (RunState state : RunState.values()) {
+      said =
+          said.replace(
+              " · " + state.word() + " · ", " · " + states.text("run." + state.word()) + " · ");
+    }
+    return said;
+  }
+
+  private static String where(Target target, Messages messages) {
+    if (!target.isPlace()) {
+      return messages.text("nowhere");
+    }
+    String kind =
+        messages.has("kind." + target.kind())
+            ? messages.text("kind." + target.kind())
+            : target.kind();
+    return messages.text("where", target.environment(), kind, target.name());
+  }
+
+  private static String written(Object value) {
+    return switch (value) {
+      case String text when STORED_DURATION.matcher(text).matches() ->
+          DurationText.write(Duration.parse(text));
+      case String text when !text.isEmpty() -> text;
+      case Double number -> BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+      default -> Json.write(value);
+    };
+  }
+
+  private static List<Approvers> approvers(PlanAnswer plan, Messages messages) {
+    Map<Approvers, List<String>> requests = new LinkedHashMap<>();
+    for (Question gate : plan.gates()) {
+      if (!isRuledOut(gate, plan)) {
+        String scope =
+            messages.text(
+                "scope", ChangeRow.riskInWords(gate.risk(), messages.language()), gate.target());
+        requests
+            .computeIfAbsent(
+                new Approvers(scope, List.of(), rules(gate, messages)), _ -> new ArrayList<>())
+            .add(gate.ask());
+      }
+    }
+    List<Approvers> all = new ArrayList<>();
+    requests.forEach(
+        (one, asks) -> {
+          boolean ambiguous =
+              requests.keySet().stream().filter(other -> other.scope().equals(one.scope())).count()
+                  > 1;
+          all.add(
+              ambiguous
+                  ? new Approvers(one.scope(), asks.stream().distinct().toList(), one.rules())
+                  : one);
+        });
+    return List.copyOf(all);
+  }
+
+  private static boolean isRuledOut(Question gate, PlanAnswer plan) {
+    List<Change> covered =
+        plan.changes().stream()
+            .filter(change -> change.gate().equals(Optional.of(gate.ask())))
+            .toList();
+    return !covered.isEmpty() && covered.stream().allMatch(Change::ruledOut);
+  }
+
+  private static List<String> rules(Question gate, Messages messages) {
+    if (gate.nobody().isPresent()) {
+      return List.of(
+          messages.text("nobody", Sentences.in(gate.nobody().get(), messages.language())));
+    }
+    List<String> rules = new ArrayList<>();
+    for (List<String> groups : gate.approvals().stream().distinct().toList()) {
+      rules.add(
+          messages.text(
+              "approvals",
+              Collections.frequency(gate.approvals(), groups),
+              String.join(", ", groups)));
+    }
+    rules.add(
+        gate.people().isEmpty()
+            ? messages.text("nobody-else")
+            : messages.text("people", String.join(", ", gate.people())));
+    if (!gate.forms().isEmpty()) {
+      rules.add(messages.text("forms"));
+    }
+    gate.expires()
+        .ifPresent(after -> rules.add(messages.text("expires", DurationText.write(after))));
+    return List.copyOf(rules);
+  }
+}
