@@ -1,32 +1,31 @@
-@import dev.tasuki.record.Mode
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.run.RunScreen
 @param Visit visit
 @param RunScreen page
-!{var words = visit.words(); var run = page.run(); var tone = Tone.ofRun(run.shownState(), run.mode().word());}
+!{var words = visit.words(); var run = page.run(); var told = words.card(run); var tone = Tone.of(told.status().verdict());}
 @template.parts.layout(visit = visit, title = run.title(), section = "", every = run.state().ended() ? 0 : 2, body = @`
   <header class="top" id="head" data-live>
     <span class="mark">@template.parts.icon(name = tone.icon(), tone = tone.style())</span>
     <div class="grow">
       <h1>${run.title()}</h1>
       <p class="muted facts">
-        @template.parts.badge(tone = tone, label = words.state(run.shownState(), run.mode().word()))
+        @template.parts.badge(tone = tone, label = told.status().words())
         @if(run.drill())@template.parts.badge(tone = Tone.WAITING, label = words.text("incident.drill"))@endif
-        @if(run.mode() == Mode.DRY_RUN || (run.mode() == Mode.DIAGNOSE && !run.state().ended()))@template.parts.badge(tone = Tone.BUSY, label = words.mode(run.mode().word()))@endif
+        @if(!told.mode().isEmpty())@template.parts.badge(tone = Tone.BUSY, label = told.mode())@endif
         @if(run.target().isPlace())<span><strong>${run.target().name()}</strong> (${run.target().environment()})</span>@endif
-        <span>${words.text("by", run.origin().map(it -> it.openedBy()).orElse(run.requester()).name())}</span>
+        @for(var by : told.startedBy())<span>${by}</span>@endfor
         <span>@template.parts.time(words = words, at = run.started(), ago = true)</span>
       </p>
     </div>
   </header>
   <div class="columns">
     <div class="stack">
-      <div id="finding" class="stack" data-live>@template.run.finding(visit = visit, page = page)</div>
+      <div id="finding" class="stack" data-live>@template.run.finding(visit = visit, page = page, told = told)</div>
       <p id="outdated" class="banner waiting" role="alert" hidden><span>${words.text("outdated")} <a href="${visit.address()}">${words.text("outdated.show")}</a></span></p>
       <div id="asked" class="stack" data-live data-shown="${page.shown()}">@template.run.asked(visit = visit, page = page)</div>
-      <div id="record" class="stack" data-live>@template.run.record(words = words, run = run)</div>
-      <div id="steps" data-live>@template.run.steps(words = words, page = page)</div>
+      <div id="record" class="stack" data-live>@template.run.record(words = words, run = run, told = told)</div>
+      <div id="steps" data-live>@template.run.steps(words = words, page = page, told = told)</div>
     </div>
     <aside class="stack">
       <div id="facts" data-live>@template.run.facts(visit = visit, page = page)</div>

@@ -16,7 +16,7 @@
       <div class="grow">
         <strong>${run.title().isEmpty() ? run.runbook() : run.title()}</strong>
         @for(var asked : run.waits())
-          <p>${words.text(asked.kind().equals(IncidentRun.Asked.GATE) ? "inbox.approval" : asked.kind().equals(IncidentRun.Asked.FORM) ? "inbox.form" : "inbox.held")}: ${words.said(asked.prompt())}</p>
+          <p>${words.text(asked.kind().equals(IncidentRun.Asked.GATE) ? "inbox.approval" : asked.kind().equals(IncidentRun.Asked.FORM) ? "inbox.form" : "inbox.held")}: ${words.said(run.titles().in(asked.prompt()))}</p>
         @endfor
         <p class="muted facts"><span>${run.target()}</span><span>${words.mode(run.mode())}</span><span>@template.parts.time(words = words, at = run.started())</span></p>
       </div>

@@ -1,30 +1,30 @@
-@import dev.tasuki.runs.view.NowText
+@import dev.tasuki.runs.view.run.RunCard
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.run.RunScreen
 @param Visit visit
 @param RunScreen page
+@param RunCard told
 !{var words = visit.words(); var run = page.run();}
-!{var tells = !run.state().ended() && page.shown().isEmpty();}
-@if(run.agent().isPresent() || page.reason().isPresent() || !page.finding().isEmpty() || page.hasResult() || tells)
+!{var tells = !run.state().ended() && page.shown().isEmpty(); var wrong = page.wrong(told);}
+@if(!told.agent().isEmpty() || !told.reason().isEmpty() || !wrong.isEmpty() || page.hasResult() || tells)
   <section class="card pad summary">
-    @if(run.agent().isPresent())
+    @if(!told.agent().isEmpty())
       <div class="banner held">
         <div>
-          <p><strong>${words.text("agent.about", run.agent().get())}</strong> ${words.text("agent.reason")}</p>
-          <blockquote class="written">${run.reason()}</blockquote>
+          <p><strong>${told.agent()}</strong></p>
+          <blockquote class="written">${told.reason()}</blockquote>
         </div>
       </div>
+    @elseif(!told.reason().isEmpty())
+      <div><h2>${words.text("reason")}</h2><p class="written">${told.reason()}</p></div>
     @endif
-    @if(page.reason().isPresent())
-      <div><h2>${words.text("reason")}</h2><p class="written">${page.reason().get()}</p></div>
-    @endif
-    @if(!page.finding().isEmpty())
-      <div><h2>${words.text(run.alert().isPresent() && page.card().isEmpty() ? "alert" : "run.wrong")}</h2><p class="written">${words.said(page.finding())}</p></div>
+    @if(!wrong.isEmpty())
+      <div><h2>${words.text(run.alert().isPresent() && page.card().isEmpty() ? "alert" : "run.wrong")}</h2><p class="written">${wrong}</p></div>
     @endif
     @if(page.hasResult())
-      <div><h2>${words.text("run.result")}</h2><p class="written">${words.said(run.result())}</p></div>
+      <div><h2>${words.text("run.result")}</h2><p class="written">${told.result()}</p></div>
     @elseif(tells)
-      <div><h2>${words.text("run.now")}</h2><p class="written sentence">${NowText.of(run, words.language(), words.zone())}</p></div>
+      <div><h2>${words.text("run.now")}</h2><p class="written sentence">${told.now()}</p></div>
     @endif
     @if(page.card().isEmpty())@template.run.next(visit = visit, page = page)@endif
   </section>

@@ -1,28 +1,26 @@
+@import dev.tasuki.runs.view.run.RunCard
 @import dev.tasuki.runs.view.RunView
-@import dev.tasuki.runs.view.UndoState
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.PageWords
 @import dev.tasuki.starter.console.run.StepRow
 @param PageWords words
 @param RunView run
+@param RunCard told
 <section class="card">
   <h2>${words.text("run.changes")} <span class="count">${run.changes().size()}</span></h2>
-  @for(var change : run.changes())
-    !{var failed = change.undo() == UndoState.DEBT;}
+  @for(var change : told.changes())
     <div class="row">
-      @template.parts.icon(name = change.certain() && !failed ? "bolt" : "alert", tone = change.certain() && !failed ? "busy" : "bad")
+      @template.parts.icon(name = change.alarming() ? "alert" : "bolt", tone = change.alarming() ? "bad" : "busy")
       <div class="grow">
-        <p>${change.what().isEmpty() ? change.action() : change.what()}</p>
+        <p>${change.what()}</p>
         <p class="muted facts">
           <span>@template.parts.time(words = words, at = change.at())</span>
-          @if(!change.approvedBy().isEmpty())<span>${words.ofRuns("step.approved", String.join(", ", change.approvedBy()))}</span>@endif
+          @if(!change.approved().isEmpty())<span>${change.approved()}</span>@endif
         </p>
       </div>
       <div class="end">
-        @if(!change.certain())@template.parts.badge(tone = Tone.BAD, label = words.text("run.uncertain"))@endif
-        @if(change.undo() != UndoState.REGISTERED || !run.state().ended())
-          @template.parts.badge(tone = failed ? Tone.BAD : Tone.IDLE, label = words.ofRuns("undo." + change.undo().word()))
-        @endif
+        @if(!change.doubt().isEmpty())@template.parts.badge(tone = Tone.BAD, label = change.doubt())@endif
+        @if(!change.undo().isEmpty())@template.parts.badge(tone = change.alarming() ? Tone.BAD : Tone.IDLE, label = change.undo())@endif
       </div>
     </div>
   @else

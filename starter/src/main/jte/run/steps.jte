@@ -1,9 +1,11 @@
+@import dev.tasuki.runs.view.run.RunCard
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.runs.view.StepState
 @import dev.tasuki.starter.console.PageWords
 @import dev.tasuki.starter.console.run.RunScreen
 @param PageWords words
 @param RunScreen page
+@param RunCard told
 <section class="card">
   <h2>${words.text("run.steps")}</h2>
   <ol class="steps">
@@ -13,7 +15,7 @@
         <span class="state" role="img" aria-label="${state}" title="${state}">@template.parts.icon(name = tone.icon(), tone = tone.style())</span>
         <div class="grow">
           <p title="${step.action()}">@if(row.child().isPresent())<a href="${PagePaths.run(row.child().get())}">${row.title()}</a>@else${row.title()}@endif</p>
-          @if(!step.detail().isEmpty() && step.state() != StepState.SKIPPED && !step.kind().equals("finish"))<p class="muted detail">${row.detail(words)}</p>@endif
+          @if(!step.detail().isEmpty() && step.state() != StepState.SKIPPED && !step.kind().equals("finish"))<p class="muted detail">${row.detail(page.run(), words)}</p>@endif
           @if(step.attempts() > 1)<p class="muted detail">${words.ofRuns("step.attempts", step.attempts())}</p>@endif
         </div>
         <svg class="bar ${tone.style()}" viewBox="0 0 1000 10" preserveAspectRatio="none" aria-hidden="true"><rect x="${row.from()}" width="${row.width()}" height="10"/></svg>
@@ -21,7 +23,7 @@
       </li>
     @endfor
   </ol>
-  @for(var note : page.run().noteTexts())
-    <p class="row muted sentence">${words.said(note)}</p>
+  @for(var note : told.notes())
+    <p class="row muted sentence">${note}</p>
   @endfor
 </section>

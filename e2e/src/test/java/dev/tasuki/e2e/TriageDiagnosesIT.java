@@ -156,7 +156,7 @@ final class TriageDiagnosesIT {
               "Suspected cause",
               ConsoleLinks.runPath(diagnosis.id()),
               "Found by",
-              "finished, nothing changed");
+              "diagnosed, nothing changed");
     }
   }
 }

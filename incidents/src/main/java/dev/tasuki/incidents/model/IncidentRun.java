@@ -1,5 +1,6 @@
 package dev.tasuki.incidents.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.CleanUp;
@@ -7,13 +8,16 @@ import dev.tasuki.runs.view.EarlierViews;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -29,6 +33,7 @@ import java.util.stream.Stream;
  *     their digest
  * @param verified as in {@link RunView}
  * @param finding absent too where an earlier release has told of the run
+ * @param stepTitles of the steps that its texts and its entries in the log name by their paths
  */
 public record IncidentRun(
     String id,
@@ -48,7 +53,8 @@ public record IncidentRun(
     Optional<Boolean> unattended,
     Optional<Boolean> verified,
     @Beside Text nowText,
-    Optional<IncidentFinding> finding) {
+    Optional<IncidentFinding> finding,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) SortedMap<String, Text> stepTitles) {
   public static final String STARTING = "starting";
   public static final String GONE = "gone";
 
@@ -60,6 +66,7 @@ public record IncidentRun(
     changes = List.copyOf(changes);
     answers = List.copyOf(answers);
     evidence = List.copyOf(evidence);
+    stepTitles = Collections.unmodifiableSortedMap(new TreeMap<>(stepTitles));
     nowText = Text.beside(now, nowText);
   }
 
@@ -99,7 +106,8 @@ public record IncidentRun(
         unattended,
         Optional.empty(),
         nowText,
-        Optional.empty());
+        Optional.empty(),
+        new TreeMap<>());
   }
 
   /** As {@link RunState#shown}. */
@@ -135,7 +143,12 @@ public record IncidentRun(
 
   /** How it ended, without its state in front. */
   public Text result() {
-    return EarlierViews.result(state, nowText);
+    return titles().in(EarlierViews.result(state, nowText));
+  }
+
+  /** For whatever the run has said. */
+  public StepTitles titles() {
+    return StepTitles.of(stepTitles);
   }
 
   /** Whether it is a diagnosis or a dry run that came to its end, which has fixed nothing. */
@@ -204,7 +217,8 @@ public record IncidentRun(
         unattended,
         Optional.empty(),
         Text.EMPTY,
-        finding);
+        finding,
+        stepTitles);
   }
 
   /** Without its changes, answers, evidence and series. */
@@ -227,7 +241,8 @@ public record IncidentRun(
         unattended,
         verified,
         nowText,
-        finding.map(IncidentFinding::withoutSeries));
+        finding.map(IncidentFinding::withoutSeries),
+        stepTitles);
   }
 
   /** It stays the same while a run only works on, so that it is told seldom. */
@@ -253,7 +268,23 @@ public record IncidentRun(
                 _ -> StartRecord.diagnosesUnattended(run.mode(), run.requester(), run.triage())),
         run.verified(),
         now,
-        IncidentFinding.of(run));
+        IncidentFinding.of(run),
+        stepTitles(run, now));
+  }
+
+  /** The log still tells of holds that are over, and so of the steps that were given an order. */
+  private static SortedMap<String, Text> stepTitles(RunView run, Text ending) {
+    List<Text> texts = new ArrayList<>(List.of(ending));
+    last(waits(run)).forEach(it -> texts.add(it.prompt()));
+    List<String> labels = new ArrayList<>();
+    for (RunView.Change change : changes(run)) {
+      labels.add(change.what());
+      if (change.undo() != UndoState.NONE && change.undo() != UndoState.REGISTERED) {
+        labels.add(change.path());
+      }
+    }
+    last(run.answers()).stream().filter(it -> !it.atGate()).forEach(it -> labels.add(it.path()));
+    return StepTitles.of(run).neededFor(texts, labels);
   }
 
   private static Text ending(RunView run) {

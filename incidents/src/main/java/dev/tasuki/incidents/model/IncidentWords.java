@@ -2,6 +2,7 @@ package dev.tasuki.incidents.model;
 
 import dev.tasuki.incidents.model.IncidentEntry.Kind;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
@@ -9,6 +10,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -18,6 +20,9 @@ public final class IncidentWords {
   /** Without a key, only these are Tasuki's own English; users and authors wrote the others. */
   private static final Set<Kind> SAID_BY_TASUKI =
       Set.of(Kind.RUN_ASKS, Kind.RUN_HELD, Kind.RUN_ENDED, Kind.UNDELIVERED);
+
+  private static final Set<Kind> ABOUT_A_CHANGE =
+      Set.of(Kind.RUN_CHANGED, Kind.RUN_UNDONE, Kind.RUN_DEBT);
 
   private IncidentWords() {}
 
@@ -33,7 +38,8 @@ public final class IncidentWords {
     if (entry.kind() == Kind.FACT && entry.by().equals(IncidentRecord.DRILL_CONTROL)) {
       return with(by, entry.text());
     }
-    return with(texts.text(key, by, subject), detail(entry, language));
+    return with(
+        texts.text(key, by, subject), detail(entry, titles(entry.subject(), runs), language));
   }
 
   /** Who did something: a user by name, and a run by its title or else its runbook. */
@@ -71,8 +77,27 @@ public final class IncidentWords {
         .orElse(entry.subject());
   }
 
-  private static String detail(IncidentEntry entry, Locale language) {
-    Text detail = entry.detail();
+  /** Those of one of these runs; none if the incident has forgotten it. */
+  public static StepTitles titles(String id, List<IncidentRun> runs) {
+    return runs.stream()
+        .filter(run -> run.id().equals(id))
+        .findFirst()
+        .map(IncidentRun::titles)
+        .orElseGet(() -> StepTitles.of(Map.of()));
+  }
+
+  private static String detail(IncidentEntry entry, StepTitles titles, Locale language) {
+    if (ABOUT_A_CHANGE.contains(entry.kind())) {
+      return titles.name(entry.text()).in(language);
+    }
+    Text detail =
+        entry.kind() == Kind.RUN_ANSWERED
+            ? entry
+                .detail()
+                .edited(
+                    (_, index, part) ->
+                        index == 1 && part.isLiteral() ? titles.name(part.english()) : part)
+            : titles.in(entry.detail());
     if (detail.isUnkeyed() && !SAID_BY_TASUKI.contains(entry.kind())) {
       return entry.text();
     }

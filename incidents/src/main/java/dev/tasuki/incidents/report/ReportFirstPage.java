@@ -160,7 +160,7 @@ record ReportFirstPage(IncidentReport report, Wording words) {
                 it -> !it.fate().stands() && it.fate() != ReportedChange.Fate.UNKNOWN))
         .map(
             it -> {
-              String line = words.text("report.tag." + tag(it.fate()), it.what());
+              String line = words.text("report.tag." + tag(it.fate()), it.title(report.recovery()));
               return withApprovers && !it.approvedBy().isEmpty()
                   ? words.text("noted", line, words.text("change.approved", it.approvedBy()))
                   : line;

@@ -151,7 +151,10 @@ public final class ReportText {
     return words.text(
         "noted",
         words.text(
-            "report.change." + change.fate().word(), change.what(), change.detail(), change.by()),
+            "report.change." + change.fate().word(),
+            change.title(report.recovery()),
+            change.detail(),
+            change.by()),
         notes);
   }
 

@@ -5,11 +5,13 @@ import dev.tasuki.incidents.model.IncidentEntry;
 import dev.tasuki.incidents.model.IncidentEntry.Kind;
 import dev.tasuki.incidents.model.IncidentRun;
 import dev.tasuki.incidents.model.IncidentView;
+import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.text.Bookkeeping;
 import dev.tasuki.runs.view.CleanUp;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -83,6 +85,11 @@ public record ReportedChange(
     public boolean takenBack() {
       return this == UNDONE || this == CLEANED_UP || this == GONE;
     }
+  }
+
+  /** What it is, with the title of its step in place of a path. */
+  Text title(List<IncidentRun> runs) {
+    return IncidentWords.titles(run, runs).name(what);
   }
 
   /** How a closing run names a change whose clean-up was not done, and responders settle it. */

@@ -133,7 +133,7 @@ record IncidentStatus(IncidentView view, Instant now, Wording words) {
                                 words.text(
                                     "waiting." + asked.kind(),
                                     words.title(run),
-                                    asked.prompt(),
+                                    run.titles().in(asked.prompt()),
                                     asked.who(),
                                     asked.since()))));
   }

@@ -8,6 +8,7 @@ import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.text.IncidentText.Section;
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.run.RunStatus;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
@@ -186,11 +187,12 @@ public final class Wording {
   }
 
   public String state(IncidentRun run) {
-    if (fixedNothing(run)) {
-      return text(run.handedOver() ? "run.handed-over" : "run.only-looked");
+    if (run.state().equals(IncidentRun.STARTING) || run.state().equals(IncidentRun.GONE)) {
+      return text("run." + run.state());
     }
-    boolean own = run.state().equals(IncidentRun.STARTING) || run.state().equals(IncidentRun.GONE);
-    return own ? text("run." + run.state()) : ofRuns.text("run." + run.shownState());
+    return plainStates
+        ? ofRuns.text("run." + run.shownState())
+        : RunStatus.of(run.shownState(), run.mode(), language).words();
   }
 
   /** With its id last, which commands take. */

@@ -104,7 +104,7 @@ final class ReportFindingsTest {
     add("execute", "handed-over", measured(Optional.empty(), 0, 1));
     sign(IncidentView.Signature.LAYOUT);
     assertThat(text())
-        .contains("11-22 02:19 Note by ben", "finished, nothing changed", "handed over, not fixed")
+        .contains("11-22 02:19 Note by ben", "diagnosed, nothing changed", "handed over, not fixed")
         .doesNotContain("· done", "ended: done");
     sign(0);
     assertThat(text())

@@ -3,15 +3,21 @@ package dev.tasuki.incidents.text;
 import static dev.tasuki.incidents.model.SimulatedNight.minute;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.incidents.model.IncidentEntry;
 import dev.tasuki.incidents.model.IncidentEntry.Kind;
 import dev.tasuki.incidents.model.IncidentFinding;
 import dev.tasuki.incidents.model.IncidentRun;
+import dev.tasuki.incidents.model.IncidentWords;
 import dev.tasuki.incidents.model.SimulatedNight;
 import dev.tasuki.runs.finding.FindingText;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The first minute of an incident, whose triage and diagnosis both quote one finding. */
@@ -51,7 +57,8 @@ final class IncidentTimelineTest {
             Optional.of(true).filter(_ -> mode.equals("diagnose")),
             Optional.empty(),
             now,
-            Optional.of(finding)));
+            Optional.of(finding),
+            new TreeMap<>()));
     night.at(1, Kind.RUN_ENDED, "", id, now.english());
   }
 
@@ -105,7 +112,7 @@ final class IncidentTimelineTest {
         .at(3, Kind.REACHED, "", "pager", "ben");
     assertThat(timeline())
         .endsWith(
-            "\"Other\" on prod-a · finished, nothing changed: The disk is full. (The rest was said before.)",
+            "\"Other\" on prod-a · diagnosed, nothing changed: The disk is full. (The rest was said before.)",
             "ben noted: " + CAUSE,
             "Nobody acknowledged, so Tasuki paged @dba",
             "The page was sent by pager: ben");
@@ -128,5 +135,35 @@ final class IncidentTimelineTest {
   private String status(Locale language) {
     return IncidentText.of(night.view().brief(0), minute(2), language, SimulatedNight.TOKYO)
         .plain();
+  }
+
+  @Test
+  void aStepWithoutATitleIsCalledByWhatItDoesAlsoAfterItsHoldIsOver() {
+    String id = "restart:prod-a:dddddddddd";
+    String path = "eachPlan.0/restart";
+    SortedMap<String, Object> json = Json.tree(IncidentRun.starting(id, "ben", minute(0)));
+    json.put("stepTitles", Map.of(path, Text.translated("Restart the pods", "Pod を再起動")));
+    IncidentRun run = Json.convert(json, IncidentRun.class);
+    Text held = Text.of("run.unknown", path, Text.of("run.lost"));
+    Text ordered = Text.join(" · ", Text.of("incident.order.done"), path, "seen");
+
+    assertThat(
+            Map.of(
+                Kind.RUN_HELD,
+                held,
+                Kind.RUN_ANSWERED,
+                ordered,
+                Kind.RUN_CHANGED,
+                Text.unkeyed(path)))
+        .allSatisfy(
+            (kind, text) -> {
+              IncidentEntry entry =
+                  new IncidentEntry(1, minute(1), kind, "ben", id, text.english(), text);
+              assertThat(IncidentWords.entry(entry, List.of(run), Locale.JAPANESE))
+                  .contains("Pod を再起動")
+                  .doesNotContain(path);
+            });
+    assertThat(Json.tree(IncidentRun.starting(id, "ben", minute(0))))
+        .doesNotContainKey("stepTitles");
   }
 }

@@ -2,74 +2,64 @@ package dev.tasuki.runs.view;
 
 import dev.tasuki.runs.view.RunView.Held;
 import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** What a run does now, in one line of the reader's language. The line is not escaped. */
+/**
+ * What a run does now, in one line of the reader's language. Steps are called by their titles. The
+ * line is not escaped.
+ */
 public final class NowText {
   private NowText() {}
 
-  /** In Japanese for {@code ja}; otherwise as the run itself says it. */
+  /** With its times in UTC. */
   public static String of(RunView view, Locale language) {
-    return of(view, language, text -> text.in(language));
+    return of(view, language, UnaryOperator.identity());
   }
 
-  /** The same, with times in a zone. */
-  public static String of(RunView view, Locale language, ZoneId zone) {
-    return of(view, language, text -> LocalTimes.in(text, language, zone));
-  }
-
-  /** The same for a terminal, where a step is named as in the tree below. */
-  static String byTitles(RunView view, Locale language, ZoneId zone) {
+  /**
+   * The same, with other times.
+   *
+   * @param times rewrites the times in a sentence for the reader
+   */
+  public static String of(RunView view, Locale language, UnaryOperator<String> times) {
+    StepTitles titles = StepTitles.of(view);
+    Function<Text, String> shown = text -> titles.in(text).in(language, times);
     Messages messages = Messages.of(NowText.class, language);
     Text now = view.nowText();
-    if (now.argumentOf("held-at-waits", 0).isPresent() && !view.held().isEmpty()) {
-      Held first = view.held().getFirst();
-      return messages.text(
-          "now.held",
-          StepHeading.named(view, first.path(), language),
-          String.join(", ", first.ways()));
-    }
-    boolean undoes = now.argumentOf("now.undoes", 0).isPresent();
-    if (!undoes && now.argumentOf("now.runs", 0).isEmpty()) {
-      return of(view, language, zone);
-    }
-    List<StepView> under = view.steps().stream().filter(NowText::underWay).toList();
-    if (under.isEmpty()) {
-      // The steps of a premise or a guard are not in the tree.
-      return messages.text("now.checks");
-    }
-    Text detail = under.getLast().detailInWords();
-    return messages.text(
-        undoes ? "now.undoes" : "now.runs",
-        StepHeading.text(under.getLast(), messages),
-        detail.isEmpty() ? "" : " · " + LocalTimes.in(detail, language, zone));
-  }
-
-  private static String of(RunView view, Locale language, Function<Text, String> shown) {
     if (view.unverified()) {
       return shown.apply(view.result());
     }
-    if (!language.getLanguage().equals("ja") || view.state() == RunState.PAUSED) {
-      return shown.apply(view.nowText());
-    }
-    Messages messages = Messages.of(NowText.class, language);
     if (view.state().ended()) {
-      return messages.text("run." + view.state().word()) + ": " + shown.apply(view.result());
+      return isJapanese(language)
+          ? messages.text("run." + view.state().word()) + ": " + shown.apply(view.result())
+          : shown.apply(now);
     }
+    boolean works =
+        Stream.of("now.runs", "now.undoes").anyMatch(key -> now.argumentOf(key, 0).isPresent());
+    if (works) {
+      return working(view, messages, shown);
+    }
+    boolean reworded = isJapanese(language) && view.state() != RunState.PAUSED;
+    return reworded && now.isUnkeyed() ? ofEarlierRelease(view, messages, shown) : shown.apply(now);
+  }
+
+  /**
+   * An earlier release has stored only English, so the line is made from what the run waits for.
+   */
+  private static String ofEarlierRelease(
+      RunView view, Messages messages, Function<Text, String> shown) {
     if (view.state() == RunState.HELD && !view.held().isEmpty()) {
       Held first = view.held().getFirst();
-      return messages.text(
-          "now.held",
-          StepHeading.named(view, first.path(), language),
-          String.join(", ", first.ways()));
+      return shown.apply(Text.of("held-at-waits", first.path(), String.join(", ", first.ways())));
     }
-
     if (!view.questions().isEmpty()) {
       Question first = view.questions().getFirst();
       return first.approved().isEmpty()
@@ -81,16 +71,28 @@ public final class NowText {
               first.given(),
               first.approvals().size());
     }
+    return view.steps().stream().anyMatch(NowText::underWay)
+        ? working(view, messages, shown)
+        : messages.text("now.begins");
+  }
+
+  private static String working(RunView view, Messages messages, Function<Text, String> shown) {
     List<StepView> under = view.steps().stream().filter(NowText::underWay).toList();
     if (under.isEmpty()) {
-      return messages.text("now.begins");
+      // The steps of a premise or a guard are not in the tree.
+      return messages.text("now.checks");
     }
-    StepView last = under.getLast();
-    String title = StepHeading.text(last, messages);
+    boolean undoes =
+        view.state() == RunState.UNDOING || view.nowText().argumentOf("now.undoes", 0).isPresent();
+    Text detail = under.getLast().detailInWords();
     return messages.text(
-        view.state() == RunState.UNDOING ? "now.undoes" : "now.runs",
-        title,
-        last.detail().isEmpty() ? "" : " · " + shown.apply(last.detailText()));
+        undoes ? "now.undoes" : "now.runs",
+        StepHeading.text(under.getLast(), messages),
+        detail.isEmpty() ? "" : " · " + shown.apply(detail));
+  }
+
+  private static boolean isJapanese(Locale language) {
+    return language.getLanguage().equals("ja");
   }
 
   private static boolean underWay(StepView step) {

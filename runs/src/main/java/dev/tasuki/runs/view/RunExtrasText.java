@@ -54,7 +54,6 @@ final class RunExtrasText {
         .forEach(
             one ->
                 evidence.row(
-                    Cell.of(one.path()),
                     Cell.of(TerminalText.line(one.title())),
                     new Cell(one.digest(), TerminalColour.FAINT)));
     section(lines, "evidence", evidence);

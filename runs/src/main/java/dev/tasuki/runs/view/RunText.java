@@ -1,15 +1,14 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
-import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.terminal.WrappedText;
-import dev.tasuki.runs.view.RunView.Change;
 import dev.tasuki.runs.view.RunView.Held;
 import dev.tasuki.runs.view.RunView.Question;
 import dev.tasuki.runs.view.TextColumns.Cell;
+import dev.tasuki.runs.view.run.ChangeLine;
+import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -33,10 +32,6 @@ public final class RunText {
   private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
   private static final DateTimeFormatter DAY_AND_CLOCK =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
-
-  /** Ways on which, of a step of which nobody knows, say what happened. */
-  private static final List<String> ANSWERS =
-      List.of(WayOn.RETRY.word(), WayOn.SKIP.word(), WayOn.DONE.word());
 
   private final Style style;
   private final Messages messages;
@@ -93,36 +88,36 @@ public final class RunText {
   }
 
   private String write(RunView view, Optional<List<String>> yours, Instant now) {
-    List<String> lines = new ArrayList<>();
-    lines.addAll(head(view));
+    RunCard card = RunCard.of(view, style.language(), times -> LocalTimes.in(times, style.zone()));
+    List<String> lines = new ArrayList<>(head(view, card));
     lines.add("");
-    lines.addAll(summary(view, yours));
+    lines.addAll(summary(view, card, yours));
     for (Question question : view.questions()) {
       lines.add("");
       lines.addAll(questions.lines(view, question));
     }
     for (RunView.Form form : view.forms()) {
       lines.add("");
-      lines.addAll(new FormText(style, messages).lines(view, form));
+      lines.addAll(new WaitText(style, messages).lines(view, form));
     }
     for (Held held : view.held()) {
       lines.add("");
-      lines.addAll(held(view, held));
+      lines.addAll(new WaitText(style, messages).lines(view, held));
     }
     lines.add("");
     lines.add(TerminalColour.BOLD.write(messages.text("steps"), style.color()));
     lines.addAll(tree.lines(view, now, at -> clock(view, at)));
     lines.addAll(new RunExtrasText(style, messages).lines(view, at -> clock(view, at)));
-    if (!view.notes().isEmpty()) {
+    if (!card.notes().isEmpty()) {
       lines.add("");
       lines.add(TerminalColour.BOLD.write(messages.text("notes"), style.color()));
-      view.noteTexts().forEach(note -> lines.add(INDENT + said(note)));
+      card.notes().forEach(note -> lines.add(INDENT + TerminalText.line(note)));
     }
     return String.join("\n", lines) + "\n";
   }
 
-  private List<String> head(RunView view) {
-    String state = messages.text("run." + view.shownState());
+  private List<String> head(RunView view, RunCard card) {
+    String state = card.status().words();
     String times =
         messages.text("started", DAY_AND_CLOCK.format(view.started().atZone(style.zone())))
             + view.ended()
@@ -133,19 +128,21 @@ public final class RunText {
                 .orElse("");
     List<String> lines = new ArrayList<>();
     lines.add(
-        TerminalColour.BOLD.write(TerminalText.line(view.title()), style.color())
+        TerminalColour.BOLD.write(TerminalText.line(card.title()), style.color())
             + INDENT
-            + ink(view).write("[" + state + "]", style.color()));
+            + ink(card).write("[" + state + "]", style.color()));
     lines.add(
         messages.text(
             "head",
             view.id(),
             view.mode().word(),
-            TerminalText.line(view.requester().name()),
+            TerminalText.line(String.join(" · ", card.startedBy())),
             times));
-    view.agent()
-        .map(agent -> messages.text("agent", agent, TerminalText.line(view.reason())))
-        .ifPresent(lines::add);
+    if (!card.agent().isEmpty()) {
+      lines.add(TerminalText.line(card.agent()) + " " + TerminalText.line(card.reason()));
+    } else if (!card.reason().isEmpty()) {
+      lines.add(messages.text("reason", TerminalText.line(card.reason())));
+    }
     parameters(view).ifPresent(lines::add);
     view.bundle()
         .ifPresent(bundle -> lines.add(messages.text("bundle", TerminalText.line(bundle))));
@@ -168,10 +165,10 @@ public final class RunText {
         : Optional.of(messages.text("parameters", String.join(" ", given)));
   }
 
-  private List<String> summary(RunView view, Optional<List<String>> yours) {
+  private List<String> summary(RunView view, RunCard card, Optional<List<String>> yours) {
     TextColumns table = new TextColumns();
-    if (!view.wrong().isEmpty()) {
-      table.row(label("wrong"), new Cell(said(view.wrongText()), TerminalColour.BAD));
+    if (!card.problems().isEmpty()) {
+      table.row(label("wrong"), new Cell(TerminalText.line(card.wrong()), TerminalColour.BAD));
     }
     List<FindingRows.Row> finding = FindingRows.of(view, style.language());
     for (FindingRows.Row row : finding) {
@@ -183,19 +180,18 @@ public final class RunText {
     rows(
         table,
         messages.text("changed"),
-        view.changes().stream().map(it -> change(view, it)).toList());
+        card.changes().stream().map(it -> change(view, it)).toList());
     if (view.changes().isEmpty()) {
       table.row(label("changed"), Cell.of(messages.text("changed.nothing")));
     }
     if (finding.isEmpty() || !FindingCard.tellsResult(view)) {
-      table.row(
-          label("now"),
-          new Cell(
-              TerminalText.line(
-                  NowText.byTitles(view, style.language(), style.zone()), LONGEST_NOW),
-              ink(view)));
+      table.row(label("now"), new Cell(TerminalText.line(card.now(), LONGEST_NOW), ink(card)));
     }
-    table.row(label("waiting"), Cell.of(waiting(view)));
+    List<String> waits = card.waits().stream().map(TerminalText::line).toList();
+    rows(
+        table,
+        messages.text("waiting"),
+        waits.isEmpty() ? List.of(messages.text("waiting.nobody")) : waits);
     rows(table, messages.text("next"), next.of(view, yours));
     rows(table, messages.text("next.or"), NextCommand.execution(view).stream().toList());
     return table.lines("", style.color());
@@ -211,88 +207,12 @@ public final class RunText {
     return new Cell(messages.text(key), TerminalColour.BOLD);
   }
 
-  private String change(RunView view, Change change) {
+  private String change(RunView view, ChangeLine change) {
+    String at = clock(view, change.at());
     String what = TerminalText.line(change.what());
-    String approved =
-        change.approvedBy().isEmpty()
-            ? ""
-            : messages.text("change.approved", String.join(", ", change.approvedBy()));
-    return messages.text(
-        change.certain() ? "change" : "change.uncertain",
-        clock(view, change.at()),
-        what.isEmpty() ? change.action() : what,
-        messages.text("undo." + change.undo().word()),
-        approved);
-  }
-
-  private String waiting(RunView view) {
-    if (Stopped.resume(view).isPresent()) {
-      return messages.text("waiting.paused");
-    }
-    if (!view.questions().isEmpty()) {
-      List<String> who = new ArrayList<>();
-      for (Question question : view.questions()) {
-        who.add(
-            messages.text(
-                "waiting.gate",
-                questions.who(question),
-                question.gate(),
-                clock(view, question.expires())));
-      }
-      return String.join("; ", who);
-    }
-    if (!view.forms().isEmpty()) {
-      RunView.Form form = view.forms().getFirst();
-      return messages.text("waiting.form", String.join("/", form.who()), form.path());
-    }
-    if (!view.held().isEmpty()) {
-      Held first = view.held().getFirst();
-      return messages.text(
-          Stopped.frozen(first) ? "waiting.frozen" : "waiting.held",
-          StepHeading.named(view, first.path(), style.language()));
-    }
-    return messages.text("waiting.nobody");
-  }
-
-  private List<String> held(RunView view, Held held) {
-    List<String> lines = new ArrayList<>();
-    String title =
-        messages.text(
-            "held",
-            StepHeading.named(view, held.path(), style.language()),
-            clock(view, held.since()),
-            held.code());
-    lines.add(TerminalColour.BAD.write(title, style.color()));
-    lines.add(INDENT + said(held.whyText()));
-    if (held.unknown()) {
-      lines.add(INDENT + messages.text("held.unknown"));
-    }
-    TextColumns table = new TextColumns();
-    for (String way : held.ways()) {
-      for (String command : NextCommand.way(view, held, way)) {
-        table.row(Cell.of(command), Cell.of(meaning(held, way, command)));
-      }
-    }
-    lines.addAll(table.linesOrStacked(INDENT, style));
-    return lines;
-  }
-
-  private String meaning(Held held, String way, String command) {
-    if (command.contains(" --input ")) {
-      return messages.text("way.retry.input", String.join(", ", held.changeable()));
-    }
-    if (command.contains(" --undo ")) {
-      return messages.text("way.abort.undo");
-    }
-    return messages.text(command.contains(" --leave ") ? "way.abort.leave" : meaningOf(held, way));
-  }
-
-  private static String meaningOf(Held held, String way) {
-    return (held.unknown() && ANSWERS.contains(way) ? "way.unknown." : "way.") + way;
-  }
-
-  private String said(Text text) {
-    return TerminalText.line(LocalTimes.in(text, style.language(), style.zone()));
+    String remarks =
+        TerminalText.line(String.join(messages.text("change.between"), change.remarks()));
+    return remarks.isEmpty() ? at + " " + what : messages.text("change", at, what, remarks);
   }
 
   private String clock(RunView view, Instant at) {
@@ -303,18 +223,13 @@ public final class RunText {
     return (sameDay ? CLOCK : DAY_AND_CLOCK).format(at.atZone(style.zone()));
   }
 
-  /** Green means fixed. */
-  private static TerminalColour ink(RunView view) {
-    return switch (view.state()) {
-      case RUNNING, UNDOING -> TerminalColour.BUSY;
-      case WAITING, PAUSED -> TerminalColour.WAITING;
-      case DONE ->
-          view.mode() == Mode.EXECUTE && !view.unverified()
-              ? TerminalColour.GOOD
-              : TerminalColour.WAITING;
-      case HANDED_OVER -> TerminalColour.WAITING;
-      case NO_ACTION -> TerminalColour.PLAIN;
-      case HELD, REFUSED, FAILED, DENIED, ABORTED, TERMINATED, TIMED_OUT -> TerminalColour.BAD;
+  private static TerminalColour ink(RunCard card) {
+    return switch (card.status().verdict()) {
+      case FIXED -> TerminalColour.GOOD;
+      case BUSY -> TerminalColour.BUSY;
+      case WAITING, UNVERIFIED, NOT_FIXED -> TerminalColour.WAITING;
+      case HELD, STOPPED, FAILED -> TerminalColour.BAD;
+      case UNKNOWN -> TerminalColour.PLAIN;
     };
   }
 }

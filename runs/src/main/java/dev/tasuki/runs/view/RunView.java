@@ -281,9 +281,12 @@ public record RunView(
    * An agent's reason never passes as a member's.
    */
   public String reasonForExecution() {
-    boolean namesRun =
-        id.split(":", -1).length > PARTS_OF_AN_ID || RUN_ID.matcher(reason).matches();
-    return alert.map(AlertOrigin::name).orElse(namesRun || agent.isPresent() ? "" : reason);
+    return alert.map(AlertOrigin::name).orElse(reasonNamesRun() || agent.isPresent() ? "" : reason);
+  }
+
+  /** Whether its reason only names the run that started this one. */
+  public boolean reasonNamesRun() {
+    return id.split(":", -1).length > PARTS_OF_AN_ID || RUN_ID.matcher(reason).matches();
   }
 
   /**

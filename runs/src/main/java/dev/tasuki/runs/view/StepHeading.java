@@ -1,6 +1,7 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Messages;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -46,13 +47,9 @@ public record StepHeading(StepView step, int depth, String text) {
     return !step.title().isEmpty() && !(step.title() + " ").startsWith(step.path() + " ");
   }
 
-  /** What a step of a run is called; its path if the tree does not have it. */
+  /** What a step of a run is called; its path if the run knows nothing else of it. */
   public static String named(RunView view, String path, Locale language) {
-    return view.steps().stream()
-        .filter(step -> step.path().equals(path))
-        .findFirst()
-        .map(step -> text(step, Messages.of(StepHeading.class, language)))
-        .orElse(path);
+    return StepTitles.of(view).name(path).in(language);
   }
 
   static String text(StepView step, Messages messages) {

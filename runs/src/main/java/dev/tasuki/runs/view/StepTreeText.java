@@ -2,6 +2,7 @@ package dev.tasuki.runs.view;
 
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.runs.view.TextColumns.Cell;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
@@ -78,7 +79,8 @@ public final class StepTreeText {
 
   private String detail(RunView view, StepView step) {
     List<String> parts = new ArrayList<>();
-    Text detail = style.details() ? step.detailText() : step.detailInWords();
+    Text detail =
+        style.details() ? step.detailText() : StepTitles.of(view).in(step.detailInWords());
     if (!detail.isEmpty()) {
       parts.add(said(detail));
     }

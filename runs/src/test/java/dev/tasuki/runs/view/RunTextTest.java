@@ -202,12 +202,12 @@ class RunTextTest {
     json.put("questions", List.of(question));
     RunView view = Json.convert(json, RunView.class);
     assertThat(english(ZoneOffset.UTC).render(view, NOW))
-        .contains("Not by", "hanako, who asked for the run", "taro, who answered the form pick")
+        .contains("Not by", "hanako, who asked for the run", "taro, who answered a form")
         .contains("ken, who changed an input");
     assertThat(
             new RunText(new RunText.Style(Locale.JAPANESE, false, ZoneOffset.UTC))
                 .render(view, NOW))
-        .contains("承認不可", "taro（フォーム pick に回答した人）");
+        .contains("承認不可", "taro（フォームに回答した人）");
   }
 
   private static RunView.Answered answered(String path, String what, String by, String reason) {
@@ -242,11 +242,11 @@ class RunTextTest {
         "locks", List.of(new RunView.Lock("prod-a/nodes", false, "", START, Optional.empty(), 0)));
     String text = english(ZoneOffset.UTC).render(Json.convert(json, RunView.class), NOW);
     assertThat(text)
-        .contains("Form pick: Which nodes?")
+        .contains("Form: Which nodes?")
         .contains("one of: n1, n2")
         .contains("item 1")
         .contains("./tasuki answer 7f3ak29q5d pick nodes=VALUE --checked")
-        .contains("@sre, to answer pick")
+        .contains("an answer from @sre")
         .contains("prod-a/nodes  waited for");
   }
 

@@ -174,6 +174,6 @@ class ClicksTest {
   void statusNamesTheLockThatARunWaitsForWhoHasItAndItsPlace() throws Exception {
     fixture.slack.command(SlackFixture.ALICE, "status " + RecordingRunService.QUEUED);
     assertThat(fixture.told(SlackFixture.ALICE, 1))
-        .contains("the lock prod-a/nodes: number 2 in the queue, `other-run` has it");
+        .contains("the lock prod-a/nodes: number 2 in the queue, other-run has it");
   }
 }

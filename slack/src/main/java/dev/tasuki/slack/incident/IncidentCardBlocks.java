@@ -194,7 +194,8 @@ record IncidentCardBlocks(
             texts.text("card." + asked.kind(), SlackText.line(run.title(), LONGEST_TITLE)),
             Block.Button.of(texts.text("button." + asked.kind()), RunButtons.DETAILS, run.id())
                 .primary());
-    String prompt = SlackText.said(asked.prompt().in(texts.language()), LONGEST_LINE);
+    String prompt =
+        SlackText.said(run.titles().in(asked.prompt()).in(texts.language()), LONGEST_LINE);
     return prompt.isBlank() ? List.of(row) : List.of(row, Block.Context.of(prompt));
   }
 

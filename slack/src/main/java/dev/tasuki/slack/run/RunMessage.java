@@ -5,14 +5,17 @@ import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.FindingCard;
-import dev.tasuki.runs.view.FixOffer;
-import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
-import dev.tasuki.runs.view.Stopped;
+import dev.tasuki.runs.view.run.ChangeLine;
+import dev.tasuki.runs.view.run.RunCard;
+import dev.tasuki.runs.view.run.RunCard.Source;
+import dev.tasuki.runs.view.run.RunStatus;
+import dev.tasuki.runs.view.run.RunStatus.Verdict;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.Lines;
 import dev.tasuki.slack.blockkit.SlackMessage;
@@ -20,12 +23,12 @@ import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.blockkit.StartOffer;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortText;
-import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** The one message that a run keeps: what a person wants to know first stands first. */
 public final class RunMessage {
@@ -93,53 +96,41 @@ public final class RunMessage {
   }
 
   private String title(RunView view) {
+    RunCard card = RunCard.of(view, language);
     String title =
         messages.text(
             "run.title",
-            symbol(view),
-            ShortText.of(view.title(), 80),
-            view.target().name(),
-            state(view, messages));
-    return view.mode() == Mode.EXECUTE || isDiagnosed(view)
-        ? title
-        : messages.text("run.title." + view.mode().word(), title);
-  }
-
-  /** A diagnosis that is done has fixed nothing, so it is not called done. */
-  public static String state(RunView view, Messages messages) {
-    return messages.text(isDiagnosed(view) ? "run.diagnosed" : "state." + view.shownState());
-  }
-
-  private static boolean isDiagnosed(RunView view) {
-    return view.mode() == Mode.DIAGNOSE && view.state() == RunState.DONE;
+            symbol(view.state(), card.status()),
+            ShortText.of(card.title(), 80),
+            card.target(),
+            card.status().words());
+    return card.mode().isEmpty() ? title : messages.text("run.title.mode", title, card.mode());
   }
 
   private List<String> summary(
       RunView view, int mostChanges, Function<FindingLines, List<String>> layout) {
+    RunCard card = RunCard.of(view, language);
     Optional<FindingLines> finding = FindingLines.of(view, messages);
     List<String> lines = new ArrayList<>();
-    boolean inResult = view.state().ended() && view.result().english().startsWith(view.wrong());
-    if (!view.wrong().isEmpty()
-        && !inResult
-        && finding.filter(FindingLines::tellWhatIsWrong).isEmpty()) {
-      lines.add(
-          messages.text(
-              view.state() == RunState.DONE && view.mode() == Mode.EXECUTE && !view.unverified()
-                  ? "run.was-wrong"
-                  : "run.wrong",
-              said(view.wrongText(), LONGEST_LINE)));
+    String wrong =
+        finding.isPresent() ? card.wrong(Source.RESULT, Source.ALERT) : card.wrong(Source.RESULT);
+    if (!wrong.isEmpty()) {
+      String key = card.status().verdict() == Verdict.FIXED ? "run.was-wrong" : "run.wrong";
+      lines.add(messages.text(key, SlackText.said(wrong, LONGEST_LINE)));
     }
     finding.map(layout).ifPresent(lines::addAll);
-    if (finding.isPresent() ? hasOwnReason(view) : !view.reason().isEmpty()) {
+    if (!card.reason().isEmpty()) {
       lines.add(reason(view, messages, LONGEST_REASON));
     }
-    if (!isDiagnosed(view) || !view.changes().isEmpty()) {
+    boolean diagnosed = view.mode() == Mode.DIAGNOSE && view.state() == RunState.DONE;
+    if (!diagnosed || !card.changes().isEmpty()) {
       lines.addAll(changes(view, messages, mostChanges));
     }
     if (finding.isPresent() && FindingCard.tellsResult(view)) {
       return lines;
     }
-    List<String> waits = view.state().ended() ? List.of() : waitingFor(view);
+    List<String> waits =
+        card.waits().stream().map(it -> SlackText.line(it, LONGEST_REASON)).toList();
     boolean works = view.state() == RunState.RUNNING && view.questions().isEmpty();
     if (waits.isEmpty() || view.state() == RunState.PAUSED || works) {
       lines.add(
@@ -162,54 +153,21 @@ public final class RunMessage {
     if (hidden > 0) {
       lines.add(INDENT + messages.text("more.before", Integer.toString(hidden)));
     }
-    view.changes().stream().skip(hidden).map(one -> change(one, messages)).forEach(lines::add);
+    RunCard.of(view, messages.language()).changes().stream()
+        .skip(hidden)
+        .map(RunMessage::change)
+        .forEach(lines::add);
     return lines;
   }
 
   /** What the run does now, or its result; without the state in front, which the title has. */
   public static String now(RunView view, Messages messages) {
-    Locale language = messages.language();
-    return SlackText.said(
-        view.state().ended() ? view.result().in(language) : NowText.of(view, language),
-        LONGEST_RESULT);
-  }
-
-  private List<String> waitingFor(RunView view) {
-    List<String> whom = new ArrayList<>();
-    for (RunView.Question question : view.questions()) {
-      whom.add(
-          messages.text(
-              "waiting.question", SlackText.line(Policies.needed(question, messages), 100)));
-    }
-    for (RunView.Form form : view.forms()) {
-      whom.add(messages.text("waiting.form", SlackText.line(String.join(", ", form.who()), 100)));
-    }
-    for (RunView.Held held : view.held()) {
-      whom.add(
-          messages.text(
-              Stopped.frozen(held) ? "waiting.frozen" : "waiting.held",
-              SlackText.line(StepHeading.named(view, held.path(), language), 100)));
-    }
-    view.locks().stream().filter(lock -> !lock.held()).map(this::queued).forEach(whom::add);
-    return whom;
-  }
-
-  private String queued(RunView.Lock lock) {
-    String key = SlackText.line(lock.key(), 200);
-    return lock.holder()
-        .filter(_ -> lock.place() > 0)
-        .map(
-            holder ->
-                messages.text(
-                    "waiting.lock",
-                    key,
-                    Integer.toString(lock.place()),
-                    SlackText.code(holder, LONGEST_LINE)))
-        .orElseGet(() -> messages.text("waiting.lock.asked", key));
+    RunCard card = RunCard.of(view, messages.language());
+    return SlackText.said(view.state().ended() ? card.result() : card.now(), LONGEST_RESULT);
   }
 
   private List<Block> buttons(RunView view, String details) {
-    List<FixOffer> offers = FixOffer.of(view);
+    List<String> offers = RunCard.of(view, language).offers();
     List<Block.Button> buttons = new ArrayList<>();
     // The alert has proposed its runbook, even if the diagnosis has found nothing to do.
     if (offers.isEmpty()
@@ -228,11 +186,8 @@ public final class RunMessage {
     }
     List<Block> proposals =
         view.state().ended()
-            ? offers.stream()
-                .map(
-                    offer ->
-                        new FixReference(view.id(), offer.number())
-                            .button(label(view, offer, messages)))
+            ? IntStream.range(0, offers.size())
+                .mapToObj(at -> new FixReference(view.id(), at).button(offers.get(at)))
                 .toList()
             : view.proposals().stream().map(next -> proposal(view, next)).toList();
     List<Block> blocks = new ArrayList<>(Lines.firstBlocks(proposals, MOST_PROPOSALS, messages));
@@ -249,41 +204,23 @@ public final class RunMessage {
             .button(messages.text("button.start")));
   }
 
-  /** What an offer is called. A worker knows no runbook but that of the run. */
-  public static String label(RunView view, FixOffer offer, Messages messages) {
-    return offer
-        .title()
-        .orElseGet(
-            () ->
-                offer.runbook().equals(view.runbook())
-                    ? messages.text("fix.own", view.title())
-                    : messages.text("fix.other", offer.runbook()));
-  }
-
   private Block.Button button(RunView view, String label, String action) {
     return Block.Button.of(messages.text(label), action, view.id());
   }
 
-  private String said(Text text, int max) {
-    return SlackText.said(text.in(language), max);
-  }
-
-  private static String change(RunView.Change change, Messages messages) {
-    String what = SlackText.line(change.what(), 150);
-    String undo = messages.text("undo." + change.undo().word());
-    return INDENT
-        + "• "
-        + (change.certain() ? what : messages.text("change.uncertain", what))
-        + " ("
-        + undo
-        + ")";
+  /** The approvers of all changes stand once in the small print. */
+  private static String change(ChangeLine change) {
+    String doubt = change.doubt().isEmpty() ? "" : " — " + change.doubt();
+    String undo = change.undo().isEmpty() ? "" : " (" + change.undo() + ")";
+    return INDENT + "• " + SlackText.line(change.what(), 150) + doubt + undo;
   }
 
   private List<String> steps(RunView view) {
     List<String> lines = new ArrayList<>();
     for (StepHeading heading : StepHeading.of(view.steps(), language)) {
       StepView step = heading.step();
-      String detail = step.detailInWords().isEmpty() ? "" : " — " + said(step.detailInWords(), 120);
+      String said = StepTitles.of(view).in(step.detailInWords()).in(language);
+      String detail = said.isEmpty() ? "" : " — " + SlackText.said(said, 120);
       lines.add(
           INDENT.repeat(Math.min(heading.depth(), 6))
               + symbol(step.state())
@@ -296,40 +233,21 @@ public final class RunMessage {
 
   /** Whether its reason says more than the name of its alert. */
   static boolean hasOwnReason(RunView view) {
-    return !view.reason().isEmpty()
-        && view.alert().filter(alert -> alert.name().equals(view.reason())).isEmpty();
+    return !RunCard.of(view, Locale.ENGLISH).reason().isEmpty();
   }
 
-  /** Who has opened a fix, and who counts as the requester unless that is the same member. */
   static List<String> askedBy(RunView view, Messages messages) {
-    Optional<String> opener = view.origin().map(origin -> origin.openedBy().name());
-    List<String> parts = new ArrayList<>();
-    opener.ifPresent(name -> parts.add(messages.text("run.opener", SlackText.line(name, 100))));
-    if (!opener.equals(Optional.of(view.requester().name()))) {
-      parts.add(messages.text("run.requester", requester(view, messages)));
-    }
-    return parts;
+    return RunCard.of(view, messages.language()).startedBy().stream()
+        .map(it -> SlackText.line(it, 150))
+        .toList();
   }
 
   /** An agent's is marked, since a model may have taken it from a log or an alert. */
   static String reason(RunView view, Messages messages, int longest) {
-    return view.agent()
-        .map(
-            agent ->
-                messages.text(
-                    "run.agent",
-                    SlackText.line(agent, 100),
-                    SlackText.code(view.reason(), longest)))
-        .orElseGet(() -> messages.text("run.reason", SlackText.line(view.reason(), longest)));
-  }
-
-  /** A user by name. An alert or a schedule is named as what it is. */
-  private static String requester(RunView view, Messages messages) {
-    String name = view.requester().name();
-    String[] parts = name.split(":", 2);
-    return parts.length == 2 && List.of("alert", "schedule").contains(parts[0])
-        ? messages.text("requester." + parts[0], SlackText.line(parts[1], 100))
-        : SlackText.line(name, 100);
+    RunCard card = RunCard.of(view, messages.language());
+    return card.agent().isEmpty()
+        ? messages.text("run.reason", SlackText.line(card.reason(), longest))
+        : "*" + SlackText.line(card.agent(), 200) + "* " + SlackText.code(card.reason(), longest);
   }
 
   private List<String> smallPrint(RunView view) {
@@ -343,26 +261,24 @@ public final class RunMessage {
       parts.add(messages.text("run.approvers", SlackText.line(String.join(", ", approvers), 100)));
     }
     parts.add(messages.text("run.started", SlackText.date(view.started())));
+    RunView told =
+        view.withNotes(view.noteTexts().stream().filter(it -> !ChatNotes.isFailure(it)).toList());
     List<String> notes =
-        view.noteTexts().stream()
-            .filter(note -> !ChatNotes.isFailure(note))
-            .map(n -> said(n, LONGEST_LINE))
+        RunCard.of(told, language).notes().stream()
+            .map(it -> SlackText.said(it, LONGEST_LINE))
             .toList();
     parts.addAll(Lines.first(notes, 3, messages));
     return parts;
   }
 
-  /** Only a run that has carried out its runbook gets the full circle of a success. */
-  private static String symbol(RunView view) {
-    return switch (view.state()) {
-      case RUNNING -> "◐";
-      case WAITING -> "◔";
-      case HELD, PAUSED -> "‖";
-      case UNDOING -> "↶";
-      case DONE -> view.mode() == Mode.EXECUTE && !view.unverified() ? "●" : "○";
-      case NO_ACTION -> "○";
-      case HANDED_OVER -> "→";
-      case REFUSED, FAILED, DENIED, ABORTED, TERMINATED, TIMED_OUT -> "✕";
+  private static String symbol(RunState state, RunStatus status) {
+    return switch (status.verdict()) {
+      case FIXED -> "●";
+      case UNVERIFIED, NOT_FIXED, UNKNOWN -> state == RunState.HANDED_OVER ? "→" : "○";
+      case BUSY -> state == RunState.UNDOING ? "↶" : "◐";
+      case WAITING -> state == RunState.PAUSED ? "‖" : "◔";
+      case HELD -> "‖";
+      case STOPPED, FAILED -> "✕";
     };
   }
 

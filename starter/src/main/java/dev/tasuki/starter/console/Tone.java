@@ -1,12 +1,11 @@
 package dev.tasuki.starter.console;
 
 import dev.tasuki.catalogue.Risk;
-import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.runs.view.run.RunStatus.Verdict;
 import dev.tasuki.slack.run.ApprovalRequestMessage;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** The colour and the icon of a state. Pages always say the state in words as well. */
 public enum Tone {
@@ -36,33 +35,22 @@ public enum Tone {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Green means fixed, so a diagnosis or a dry run is never green. */
-  public static Tone ofRun(String word, String mode) {
-    Tone tone = ofRun(word);
-    return tone == GOOD && !mode.equals(Mode.EXECUTE.word()) ? LOOKED : tone;
-  }
-
   /** For a word of {@link RunState#shown}. */
-  public static Tone ofRun(String word) {
-    if (word.equals(RunState.UNVERIFIED)) {
-      return UNVERIFIED;
-    }
-    return Stream.of(RunState.values())
-        .filter(state -> state.word().equals(word))
-        .findFirst()
-        .map(Tone::of)
-        .orElse(IDLE);
+  public static Tone ofRun(String word, String mode) {
+    return of(Verdict.of(word, mode));
   }
 
-  public static Tone of(RunState state) {
-    return switch (state) {
-      case RUNNING, UNDOING -> BUSY;
-      case WAITING, PAUSED -> WAITING;
+  public static Tone of(Verdict verdict) {
+    return switch (verdict) {
+      case FIXED -> GOOD;
+      case UNVERIFIED -> UNVERIFIED;
+      case NOT_FIXED -> LOOKED;
+      case BUSY -> BUSY;
+      case WAITING -> WAITING;
       case HELD -> HELD;
-      case DONE -> GOOD;
-      case NO_ACTION, HANDED_OVER -> LOOKED;
-      case REFUSED, DENIED, ABORTED -> SKIPPED;
-      case FAILED, TERMINATED, TIMED_OUT -> BAD;
+      case STOPPED -> SKIPPED;
+      case FAILED -> BAD;
+      case UNKNOWN -> IDLE;
     };
   }
 

@@ -8,6 +8,7 @@ import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FixOffer;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.values.message.ShortText;
 import java.time.Instant;
 import java.util.Comparator;
@@ -160,7 +161,7 @@ record FailureRows(
                     () ->
                         view(shown)
                             .filter(it -> it.state().ended())
-                            .map(it -> ShortText.of(it.result().in(language), 300)))
+                            .map(it -> ShortText.of(RunCard.of(it, language).result(), 300)))
                 .orElse(""),
             underWay ? List.of() : offers(shown),
             fix.filter(it -> !it.isSettled()).map(Listed::summary)));

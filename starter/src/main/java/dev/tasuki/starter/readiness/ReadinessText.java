@@ -3,7 +3,10 @@ package dev.tasuki.starter.readiness;
 import dev.tasuki.protocol.api.ReadinessReport;
 import dev.tasuki.protocol.api.ReadinessReport.Obstacle;
 import dev.tasuki.protocol.approval.RightsRequest;
+import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.run.RunCard;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
@@ -27,25 +30,26 @@ record ReadinessText(Messages texts) {
   /** What went wrong in a run that has got as far as it can. */
   Optional<String> ofRun(RunView view) {
     if (!view.held().isEmpty()) {
-      return Optional.of(atStep(view.held().getFirst().path(), view.held().getFirst().whyText()));
+      return Optional.of(
+          atStep(view, view.held().getFirst().path(), view.held().getFirst().whyText()));
     }
     if (view.state().ended() && !view.state().good()) {
-      return Optional.of(
-          (view.wrong().isEmpty() ? view.nowText() : view.wrongText()).in(texts.language()));
+      RunCard card = RunCard.of(view, texts.language());
+      return Optional.of(card.problems().isEmpty() ? card.now() : card.wrong());
     }
     // A dry run goes on after this, and a real one would not.
     return view.steps().stream()
         .filter(step -> DryRun.couldNotAsk(step.detailText()))
         .findFirst()
-        .map(step -> atStep(step.path(), step.detailText()));
+        .map(step -> atStep(view, step.path(), step.detailText()));
   }
 
-  private String atStep(String path, Text what) {
-    return path + ": " + what.in(texts.language());
+  private String atStep(RunView view, String path, Text what) {
+    return StepTitles.of(view).in(Text.join(": ", path, what)).in(texts.language());
   }
 
   String late(RunView view) {
-    return texts.text("run.late", view.nowText().in(texts.language()));
+    return texts.text("run.late", NowText.of(view, texts.language()));
   }
 
   /** One line for each reason, with all that it hinders. */

@@ -170,6 +170,33 @@ public final class Text {
     return read(TextForm.replace(form, inner -> inner.equals(part.form) ? other.form : inner));
   }
 
+  /** Says what stands in the place of one argument of a text. */
+  @FunctionalInterface
+  public interface Editor {
+    /**
+     * The argument itself, or another text.
+     *
+     * @param key of the sentence; of a joined text its separator
+     */
+    Text edit(String key, int index, Text argument);
+  }
+
+  /**
+   * With other arguments, or other parts if it is joined. Only its own are offered to the editor,
+   * not those further inside. A text with a key that this build lacks stays as it is.
+   */
+  public Text edited(Editor editor) {
+    Object edited = TextForm.edit(form, editor);
+    return edited.equals(form)
+        ? this
+        : TextForm.english(edited).map(said -> new Text(edited, said)).orElse(this);
+  }
+
+  /** Whether an author, a user or another system wrote all of it. */
+  public boolean isLiteral() {
+    return form instanceof String;
+  }
+
   /** With spaces in place of line breaks and other control characters. */
   public Text oneLine() {
     return new Text(

@@ -63,6 +63,21 @@ final class TextForm {
         : list.stream().flatMap(inner -> argumentOf(inner, key, index).stream()).findFirst();
   }
 
+  static Object edit(Object form, Text.Editor editor) {
+    if (!(form instanceof List<?> list)
+        || list.size() < 2
+        || List.of(UNKEYED, TIME, TRANSLATED).contains(list.getFirst())) {
+      return form;
+    }
+    int first = JOINED.equals(list.getFirst()) ? 2 : 1;
+    String key = String.valueOf(list.get(first - 1));
+    List<Object> edited = new ArrayList<>(list);
+    for (int at = first; at < list.size(); at++) {
+      edited.set(at, editor.edit(key, at - first, Text.read(list.get(at))).form());
+    }
+    return List.copyOf(edited);
+  }
+
   /** Changes the innermost first. */
   static Object replace(Object form, UnaryOperator<Object> change) {
     return change.apply(

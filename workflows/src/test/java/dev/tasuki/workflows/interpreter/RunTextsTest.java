@@ -10,6 +10,7 @@ import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.RunView;
@@ -63,8 +64,8 @@ final class RunTextsTest {
   void anAuthorsMessageStaysAsItIs(String message) {
     RunView held = sent(refusing(message, OnFailure.HOLD));
     assertThat(held.held().getFirst().whyText().in(JAPANESE)).isEqualTo(message);
-    assertThat(terminal(held)).contains("check: " + message);
-    assertThat(NowText.of(sent(refusing(message, OnFailure.UNDO)), JAPANESE, TOKYO))
+    assertThat(terminal(held)).contains("条件の確認: " + message);
+    assertThat(NowText.of(sent(refusing(message, OnFailure.UNDO)), JAPANESE, RunTextsTest::inTokyo))
         .isEqualTo("拒否: " + message);
   }
 
@@ -78,7 +79,8 @@ final class RunTextsTest {
                 .seesUid("drain", "u2")
                 .goBy(6)
                 .approve(World.HANAKO));
-    assertThat(terminal(view)).contains("drain uid: 承認時は \"" + approved + "\"、現在は \"u2\"");
+    assertThat(terminal(view))
+        .contains("drain を実行: n1 · uid: 承認時は \"" + approved + "\"、現在は \"u2\"");
     assertThat(RunMarkdown.of(new RunExcerpt(view, 0, 0, false), JAPANESE, TOKYO))
         .contains(approved.replace(":", "\\:"));
   }
@@ -87,7 +89,9 @@ final class RunTextsTest {
   void aPausedRunNamesTheCommandThatResumesIt() {
     RunView view = sent(World.of(gatedGroup("act", action("drain", "drain"))).go().turn(true));
     assertThat(Stopped.resume(view)).contains("tasuki resume " + World.ID);
-    assertThat(NowText.of(view, JAPANESE, TOKYO)).startsWith("一時停止中: ").contains("JST");
+    assertThat(NowText.of(view, JAPANESE, RunTextsTest::inTokyo))
+        .startsWith("一時停止中: ")
+        .contains("JST");
   }
 
   @Test
@@ -99,5 +103,9 @@ final class RunTextsTest {
     assertThat(memory.notes().getFirst().in(JAPANESE)).isEqualTo("却下しました。");
     assertThat(List.copyOf(memory.steps.values()).getFirst().detail().in(JAPANESE))
         .isEqualTo("ガードを確認中");
+  }
+
+  private static String inTokyo(String times) {
+    return LocalTimes.in(times, TOKYO);
   }
 }

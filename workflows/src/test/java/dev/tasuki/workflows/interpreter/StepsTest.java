@@ -293,7 +293,7 @@ final class StepsTest {
         RunMarkdown.of(
             World.of(action("a", "cordon"), gated(action("drain", "drain"))).go().view());
     assertThat(waiting)
-        .contains("Changed so far:", "- a n1 · can be undone", "Replace it?")
+        .contains("Changed so far:", "- Run cordon\\: n1 · can be undone", "Replace it?")
         .contains("tasuki approve " + World.ID + " drain", "@sre or @dba");
     String held =
         RunMarkdown.of(
@@ -313,7 +313,7 @@ final class StepsTest {
             new RunExcerpt(asking, 0, 0, false), Locale.JAPANESE, ZoneId.of("Asia/Tokyo"));
     assertThat(page)
         .contains(
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'JST'")
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH\\:mm\\:ss 'JST'")
                 .format(until.atOffset(ZoneOffset.ofHours(9))))
         .doesNotContain("UTC");
   }
@@ -326,9 +326,11 @@ final class StepsTest {
                 check("enough", "2 < 3", OnFailure.HOLD),
                 gated(action("drain", "drain")))
             .go();
-    assertThat(RunMarkdown.of(good.view())).contains("enough", "drain").doesNotContain("assert-1");
+    assertThat(RunMarkdown.of(good.view()))
+        .containsOnlyOnce("a check")
+        .doesNotContain("enough", "assert-1");
     World held = World.of(check("assert-1", "2 < 1", OnFailure.HOLD)).go();
-    assertThat(RunMarkdown.of(held.view()).split("Steps", 2)[1]).contains("assert-1");
+    assertThat(RunMarkdown.of(held.view()).split("Steps", 2)[1]).contains("a check · held");
   }
 
   @Test

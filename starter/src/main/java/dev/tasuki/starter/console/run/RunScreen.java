@@ -6,10 +6,11 @@ import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.run.RunCard;
+import dev.tasuki.runs.view.run.RunCard.Source;
 import dev.tasuki.starter.console.Reading;
 import dev.tasuki.starter.console.form.ActionForm;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -57,28 +58,15 @@ public record RunScreen(
   /**
    * What is wrong, without the held steps, the card's alert and the result, which stand elsewhere.
    */
-  public Text finding() {
-    List<String> elsewhere =
-        Stream.of(
-                run.held().stream().map(it -> it.path() + ": " + it.why()),
-                card.map(FindingCard::alert).stream(),
-                Stream.of(run.result().english()).filter(_ -> run.state().ended()))
-            .flatMap(texts -> texts)
-            .toList();
-    List<Text> parts = elsewhere.contains(run.wrong()) ? List.of() : run.wrongText().parts();
-    return Text.join(
-        " · ", parts.stream().filter(it -> !elsewhere.contains(it.english())).toList());
+  public String wrong(RunCard told) {
+    return card.isPresent()
+        ? told.wrong(Source.HELD_STEP, Source.RESULT, Source.ALERT)
+        : told.wrong(Source.HELD_STEP, Source.RESULT);
   }
 
   /** Whether it has ended with a message that its card does not show. */
   public boolean hasResult() {
     return run.state().ended() && (card.isEmpty() || !FindingCard.tellsResult(run));
-  }
-
-  /** What a member or another system gave as the reason, unless the finding says the same. */
-  public Optional<String> reason() {
-    return Optional.of(run.reasonForExecution())
-        .filter(text -> run.alert().isEmpty() && !run.wrong().contains(text));
   }
 
   /** The script never swaps one of these for another without telling the reader. */

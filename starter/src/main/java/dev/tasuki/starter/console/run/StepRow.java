@@ -4,6 +4,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.Tone;
 import java.time.Duration;
@@ -65,12 +66,14 @@ public record StepRow(
             && run.steps().stream()
                 .dropWhile(other -> !other.equals(step))
                 .anyMatch(later -> later.state() == StepState.DONE);
-    return passed && Tone.of(run.state()) != Tone.BAD ? Tone.SKIPPED : Tone.of(step.state());
+    return passed && Tone.ofRun(run.shownState(), run.mode().word()) != Tone.BAD
+        ? Tone.SKIPPED
+        : Tone.of(step.state());
   }
 
   /** What the step says of itself; a run that it has started is called by the step's name. */
-  public String detail(PageWords words) {
-    String said = words.said(step.detailText());
+  public String detail(RunView run, PageWords words) {
+    String said = words.said(StepTitles.of(run).in(step.detailText()));
     return child.map(id -> said.replace(id, id.substring(id.lastIndexOf(':') + 1))).orElse(said);
   }
 
@@ -86,7 +89,7 @@ public record StepRow(
         .filter(step -> step.path().equals(path))
         .findFirst()
         .map(step -> title(step, language))
-        .orElse(path);
+        .orElseGet(() -> StepHeading.named(run, path, language));
   }
 
   /**

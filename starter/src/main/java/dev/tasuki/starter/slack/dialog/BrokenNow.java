@@ -110,14 +110,13 @@ record BrokenNow(
         .filter(it -> !it.isEmpty())
         .forEach(it -> lines.add(SlackText.said(it, LONGEST)));
     if (failure.fixRun().isPresent()) {
-      lines.add(
-          visit.text("home.fix", HomeDialog.state(visit, failure.fixRun().get().shownState())));
+      lines.add(visit.text("home.fix", HomeDialog.state(visit, failure.fixRun().get())));
     } else if (failure.run().ended().isEmpty()) {
       lines.add(
           visit.text(
               "home.run",
               SlackText.line(failure.title(), LONGEST),
-              HomeDialog.state(visit, failure.run().shownState())));
+              HomeDialog.state(visit, failure.run())));
     }
     return String.join("\n", lines);
   }

@@ -2,7 +2,6 @@ package dev.tasuki.workflows.interpreter.views;
 
 import dev.tasuki.runs.view.LocalTimes;
 import dev.tasuki.runs.view.StepState;
-import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.workflows.interpreter.context.Run;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -85,10 +84,5 @@ final class MarkdownLine {
       case PENDING -> "○";
       case SKIPPED, NOT_RUN -> "–";
     };
-  }
-
-  /** Key of the text that says what became of an undo, in a run that is over or not. */
-  static String inWords(UndoState undo, boolean over) {
-    return undo == UndoState.REGISTERED && over ? "left" : undo.word();
   }
 }

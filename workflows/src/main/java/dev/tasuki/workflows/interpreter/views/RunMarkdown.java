@@ -2,26 +2,25 @@ package dev.tasuki.workflows.interpreter.views;
 
 import static dev.tasuki.workflows.interpreter.views.MarkdownLine.code;
 import static dev.tasuki.workflows.interpreter.views.MarkdownLine.escape;
-import static dev.tasuki.workflows.interpreter.views.MarkdownLine.inWords;
 import static dev.tasuki.workflows.interpreter.views.MarkdownLine.item;
 import static dev.tasuki.workflows.interpreter.views.MarkdownLine.mark;
-import static dev.tasuki.workflows.interpreter.views.MarkdownLine.moment;
 
 import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.FindingRows;
 import dev.tasuki.runs.view.LocalTimes;
-import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
-import dev.tasuki.values.json.Json;
+import dev.tasuki.runs.view.run.ChangeLine;
+import dev.tasuki.runs.view.run.RunCard;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Run;
-import dev.tasuki.workflows.interpreter.context.ValueText;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -36,15 +35,17 @@ import java.util.Locale;
 public final class RunMarkdown {
   private static final int STEPS = 90;
   private static final int CHARACTERS = 8_000;
-  private static final int INPUT = 200;
+
   private static final int NOW = 200;
   private static final int LINES_OF_A_ROW = 3;
 
   private final Messages messages;
+  private final Messages ofRuns;
   private final ZoneId zone;
 
   private RunMarkdown(Locale language, ZoneId zone) {
     this.zone = zone;
+    this.ofRuns = Messages.of(RunView.class, language);
     this.messages = Messages.of(RunMarkdown.class, language);
   }
 
@@ -63,50 +64,43 @@ public final class RunMarkdown {
     return new RunMarkdown(language, zone).text(excerpt);
   }
 
-  /** What the run or a handler says of itself. */
-  private String said(Text text) {
-    return escape(LocalTimes.in(text, messages.language(), zone));
-  }
-
   private String text(RunExcerpt excerpt) {
     RunView view = excerpt.view();
+    RunCard card = RunCard.of(view, messages.language(), this::local);
     StringBuilder text = new StringBuilder();
     text.append(
         messages.text(
             "head",
-            messages.text("run." + view.shownState()),
-            escape(view.title()),
-            escape(view.target().name()),
+            card.status().words(),
+            escape(card.title()),
+            escape(card.target()),
             view.mode().word(),
-            escape(view.requester().name())));
+            escape(String.join(" · ", card.startedBy()))));
     text.append("\n\n");
-    if (!view.wrong().isBlank()) {
-      text.append(messages.text("wrong", said(view.wrongText()))).append("\n\n");
+    if (!card.problems().isEmpty()) {
+      text.append(messages.text("wrong", escape(card.wrong()))).append("\n\n");
     }
     List<FindingRows.Row> finding = FindingRows.of(view, messages.language());
     finding.forEach(row -> finding(row, text));
-    changed(excerpt, text);
+    changed(excerpt, card, text);
     boolean told = !finding.isEmpty() && FindingCard.tellsResult(view);
     if (!told && view.questions().isEmpty() && view.forms().isEmpty() && view.held().isEmpty()) {
-      text.append(messages.text("now", escape(now(view)))).append("\n\n");
+      text.append(messages.text("now", escape(now(view, card)))).append("\n\n");
     }
-    view.questions().forEach(question -> question(view, question, text));
-    view.forms().forEach(form -> form(view, form, text));
-    view.held().forEach(held -> held(view, held, text));
+    text.append(new AskedMarkdown(view, messages, zone).text());
     text.append(messages.text("steps")).append("\n\n");
     if (excerpt.before() > 0) {
       text.append("- ")
           .append(messages.text("steps.before", number(excerpt.before())))
           .append('\n');
     }
-    StepView.folded(view.steps().stream().limit(STEPS).toList()).stream()
-        .filter(step -> !step.quiet())
-        .forEach(step -> step(view, step, text));
+    StepHeading.of(view.steps().stream().limit(STEPS).toList(), messages.language())
+        .forEach(heading -> step(view, heading, text));
     int more = excerpt.after() + Math.max(0, view.steps().size() - STEPS);
     if (more > 0) {
       text.append("- ").append(messages.text("steps.more", number(more))).append('\n');
     }
-    beside(view, text);
+    beside(view, card, text);
     return ShortText.of(text.toString(), CHARACTERS);
   }
 
@@ -127,15 +121,13 @@ public final class RunMarkdown {
   }
 
   /** What a step that runs waits for may be an expression of many lines. */
-  private String now(RunView view) {
-    String now = NowText.of(view, messages.language(), zone);
-    return view.state() == RunState.RUNNING ? Run.cut(now, NOW) : now;
+  private static String now(RunView view, RunCard card) {
+    return view.state() == RunState.RUNNING ? Run.cut(card.now(), NOW) : card.now();
   }
 
-  private void changed(RunExcerpt excerpt, StringBuilder text) {
-    RunView view = excerpt.view();
+  private void changed(RunExcerpt excerpt, RunCard card, StringBuilder text) {
     text.append(messages.text("changed")).append(' ');
-    if (view.changes().isEmpty() && !excerpt.earlierChanges()) {
+    if (card.changes().isEmpty() && !excerpt.earlierChanges()) {
       text.append(messages.text("changed.nothing")).append("\n\n");
       return;
     }
@@ -143,123 +135,34 @@ public final class RunMarkdown {
     if (excerpt.earlierChanges()) {
       text.append("- ").append(messages.text("changed.earlier")).append('\n');
     }
-    for (RunView.Change change : view.changes()) {
-      text.append("- ").append(escape(change.what())).append(" · ");
-      text.append(change.certain() ? "" : messages.text("change.uncertain") + " · ");
-      text.append(messages.text("undo." + inWords(change.undo(), view.state().ended())));
-      if (!change.approvedBy().isEmpty()) {
-        text.append(" · ").append(messages.text("change.approved", escape(change.approvedBy())));
-      }
+    for (ChangeLine change : card.changes()) {
+      text.append("- ").append(escape(change.what()));
+      String stress = change.alarming() ? "**" : "";
+      change.remarks().forEach(it -> text.append(" · ").append(stress + escape(it) + stress));
       text.append('\n');
     }
     text.append('\n');
   }
 
-  private void question(RunView view, RunView.Question question, StringBuilder text) {
-    text.append(
-        messages.text(
-            "question", escape(question.ask()), question.risk(), number(question.revision())));
-    text.append("\n\n");
-    text.append(
-        messages.text(
-            "question.waits",
-            said(ValueText.approvers(question.missing())),
-            moment(question.expires(), zone)));
-    if (!question.approved().isEmpty()) {
-      text.append(messages.text("question.approved", escape(question.approved())));
-    }
-    String answered = ' ' + view.id() + ' ' + question.gate();
-    text.append(messages.text("answer")).append("\n\n- ").append(code("tasuki approve" + answered));
-    text.append("\n- ").append(code("tasuki deny" + answered + " --reason …")).append("\n\n");
-    plan(question, text);
-  }
-
-  /** What an approval lets the run do. */
-  private void plan(RunView.Question question, StringBuilder text) {
-    text.append(messages.text("plan")).append("\n\n");
-    question
-        .differenceTexts()
-        .forEach(
-            d -> text.append("- ").append(messages.text("plan.changed", said(d))).append('\n'));
-    for (RunView.PlannedStep step : question.steps()) {
-      text.append("- ").append(code(step.path())).append(' ').append(escape(step.action()));
-      text.append(' ').append(MarkdownLine.values(step.input(), INPUT)).append(" · ");
-      text.append(messages.text("plan.undo", said(step.undoText()))).append('\n');
-      step.effectTexts()
-          .forEach(e -> text.append(item(1)).append("→ ").append(said(e)).append('\n'));
-    }
-    for (RunView.Aside aside : question.asides()) {
-      text.append("- ").append(aside.role()).append(' ').append(code(aside.path())).append(' ');
-      text.append(escape(aside.action()))
-          .append(' ')
-          .append(MarkdownLine.values(aside.input(), INPUT));
-      text.append('\n');
-    }
-    text.append('\n');
-  }
-
-  private void form(RunView view, RunView.Form form, StringBuilder text) {
-    text.append(messages.text("form", said(form.promptText()))).append("\n\n");
-    for (RunView.Field field : form.fields()) {
-      text.append("- ").append(code(field.name())).append(' ').append(escape(field.type()));
-      text.append(field.required() ? "" : messages.text("form.free"));
-      if (!field.choices().isEmpty()) {
-        text.append(
-            messages.text("form.choices", escape(Run.cut(Json.write(field.choices()), 300))));
-      }
-      text.append('\n');
-    }
-    form.checklist().forEach(item -> text.append("- ☐ ").append(escape(item)).append('\n'));
-    text.append('\n').append(messages.text("form.waits", escape(form.who())));
-    form.expires().ifPresent(at -> text.append(messages.text("form.until", moment(at, zone))));
-    String checked = form.checklist().isEmpty() ? "" : " --checked";
-    text.append(messages.text("answer")).append("\n\n- ");
-    text.append(
-        code("tasuki answer " + view.id() + ' ' + form.path() + " FIELD=VALUE …" + checked));
-    text.append("\n\n");
-  }
-
-  private void held(RunView view, RunView.Held held, StringBuilder text) {
-    text.append(messages.text("held", code(held.path()), held.code()));
-    if (!view.wrong().contains(held.why())) {
-      text.append(": ").append(said(held.whyText()));
-    }
-    if (held.unknown()) {
-      text.append(messages.text("held.unknown"));
-    }
-    text.append(messages.text("held.ways")).append("\n\n");
-    for (String way : held.ways()) {
-      text.append("- ");
-      text.append(code("tasuki " + way + ' ' + view.id() + ' ' + held.path() + needs(held, way)));
-      text.append('\n');
-    }
-    text.append('\n');
-  }
-
-  private static String needs(RunView.Held held, String way) {
-    return switch (way) {
-      case "retry" -> held.changeable().isEmpty() ? "" : " [--input NAME=VALUE …]";
-      case "done" ->
-          (held.proof() ? " --proof REF" : "")
-              + String.join("", held.needed().stream().map(f -> " " + f + "=VALUE").toList())
-              + " --reason …";
-      default -> " --reason …";
-    };
-  }
-
-  private void step(RunView view, StepView step, StringBuilder text) {
-    text.append(item(step.depth())).append(mark(step.state())).append(' ');
-    text.append(escape(step.title()));
+  private void step(RunView view, StepHeading heading, StringBuilder text) {
+    StepView step = heading.step();
+    text.append(item(heading.depth())).append(mark(step.state())).append(' ');
+    text.append(escape(heading.text()));
     if (step.state() != StepState.DONE && step.state() != StepState.PENDING) {
-      text.append(" · ").append(messages.text("step." + step.state().word()));
+      text.append(" · ").append(ofRuns.text("step." + step.state().word()));
     }
     if (step.attempts() > 1) {
-      text.append(" · ").append(messages.text("step.attempts", number(step.attempts())));
+      text.append(" · ").append(ofRuns.text("step.attempts", step.attempts()));
     }
     if (!step.detail().isBlank() && !said(view, step)) {
       text.append(" · ")
           .append(
-              escape(Run.cut(LocalTimes.in(step.detailText(), messages.language(), zone), 200)));
+              escape(
+                  Run.cut(
+                      StepTitles.of(view)
+                          .in(step.detailText())
+                          .in(messages.language(), this::local),
+                      200)));
     }
     text.append('\n');
   }
@@ -271,14 +174,13 @@ public final class RunMarkdown {
         || view.forms().stream().anyMatch(form -> form.path().equals(step.path()));
   }
 
-  private void beside(RunView view, StringBuilder text) {
+  private void beside(RunView view, RunCard card, StringBuilder text) {
     List<String> lines = new ArrayList<>();
     view.proposals().forEach(one -> lines.add(messages.text("next", code(one.command()))));
-    view.noteTexts().forEach(note -> lines.add(said(note)));
+    card.notes().forEach(note -> lines.add(escape(note)));
     view.locks().forEach(lock -> lines.add(lock(lock)));
     for (RunView.Evidence one : view.evidence()) {
-      lines.add(
-          messages.text("evidence", escape(one.title()), code(one.path()), code(one.digest())));
+      lines.add(messages.text("evidence", escape(one.title()), code(one.digest())));
     }
     if (!lines.isEmpty()) {
       text.append('\n')
@@ -305,5 +207,9 @@ public final class RunMarkdown {
 
   private static String number(int number) {
     return Integer.toString(number);
+  }
+
+  private String local(String times) {
+    return LocalTimes.in(times, zone);
   }
 }

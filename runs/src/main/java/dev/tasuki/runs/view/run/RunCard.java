@@ -1,0 +1,195 @@
+package dev.tasuki.runs.view.run;
+
+import dev.tasuki.record.Mode;
+import dev.tasuki.runs.view.FixOffer;
+import dev.tasuki.runs.view.NowText;
+import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
+import dev.tasuki.runs.view.Stopped;
+import dev.tasuki.runs.view.asked.ChangeWords;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * What the terminal, Slack, the console, other chats and the Temporal Web UI show of a run, in one
+ * language. They only lay it out. Nothing is escaped, no step is called by its path, and what there
+ * is nothing to say of is empty.
+ *
+ * @param mode unless the run executes, or its state says it already
+ * @param startedBy who has opened it, and who counts as its requester
+ * @param agent that an AI agent has started it, and that its reason is not verified
+ * @param reason why it was started, unless that is said as what is wrong
+ * @param problems what is wrong
+ * @param now what it does, or how it has ended with its state in front
+ * @param result how it has ended, without its state
+ * @param waits for whom or what
+ * @param offers what may be started next, in the order of {@link FixOffer#of}
+ */
+public record RunCard(
+    String title,
+    RunStatus status,
+    String target,
+    String mode,
+    List<String> startedBy,
+    String agent,
+    String reason,
+    List<Problem> problems,
+    List<ChangeLine> changes,
+    String now,
+    String result,
+    List<String> waits,
+    List<String> notes,
+    List<String> offers) {
+  private static final String BETWEEN = " · ";
+
+  /** One thing that is wrong. */
+  public record Problem(String text, Source source) {}
+
+  /** Where else a problem is told, so that a front end that shows that can leave it out. */
+  public enum Source {
+    ALERT,
+    HELD_STEP,
+    RESULT,
+    NOWHERE_ELSE
+  }
+
+  /**
+   * The card of a run.
+   *
+   * @param times rewrites the times in a sentence, which are in UTC, for the reader
+   */
+  public static RunCard of(RunView run, Locale language, UnaryOperator<String> times) {
+    Messages messages = Messages.of(RunView.class, language);
+    StepTitles titles = StepTitles.of(run);
+    Function<Text, String> said = text -> titles.in(text).in(language, times);
+    boolean saysMode =
+        run.mode() == Mode.EXECUTE || RunStatus.isDiagnosed(run.shownState(), run.mode().word());
+    return new RunCard(
+        run.title(),
+        RunStatus.of(run, language),
+        run.target().name(),
+        saysMode ? "" : messages.text("mode." + run.mode().word()),
+        startedBy(run, messages),
+        run.agent().map(agent -> messages.text("agent", agent)).orElse(""),
+        hasOwnReason(run) ? run.reason() : "",
+        parts(run.wrongText()).stream()
+            .map(part -> new Problem(said.apply(part), source(run, part.english())))
+            .toList(),
+        run.changes().stream().map(change -> ChangeLine.of(run, change, messages)).toList(),
+        NowText.of(run, language, times),
+        run.state().ended() ? said.apply(run.result()) : "",
+        run.state().ended() ? List.of() : waits(run, messages),
+        run.noteTexts().stream().map(said).toList(),
+        FixOffer.of(run).stream().map(offer -> label(run, offer, messages)).toList());
+  }
+
+  /** With its times left in UTC, for a front end that finds them itself. */
+  public static RunCard of(RunView run, Locale language) {
+    return of(run, language, UnaryOperator.identity());
+  }
+
+  /** What is wrong in one line, without what the front end shows elsewhere. */
+  public String wrong(Source... shownElsewhere) {
+    return problems.stream()
+        .filter(problem -> !List.of(shownElsewhere).contains(problem.source()))
+        .map(Problem::text)
+        .collect(Collectors.joining(BETWEEN));
+  }
+
+  private static List<Text> parts(Text wrong) {
+    if (wrong.isEmpty()) {
+      return List.of();
+    }
+    boolean several = String.join(BETWEEN, Text.inEnglish(wrong.parts())).equals(wrong.english());
+    return several ? wrong.parts() : List.of(wrong);
+  }
+
+  private static Source source(RunView run, String problem) {
+    if (run.alert()
+        .filter(it -> List.of(it.inWords(), it.name(), it.summary()).contains(problem))
+        .isPresent()) {
+      return Source.ALERT;
+    }
+    if (run.held().stream().anyMatch(held -> problem.equals(held.path() + ": " + held.why()))) {
+      return Source.HELD_STEP;
+    }
+    return run.state().ended() && run.result().english().startsWith(problem)
+        ? Source.RESULT
+        : Source.NOWHERE_ELSE;
+  }
+
+  /** The reason of an alert's run is the alert's name, and that of a child names its parent. */
+  private static boolean hasOwnReason(RunView run) {
+    if (run.agent().isPresent()) {
+      return true;
+    }
+    return run.alert().map(alert -> !alert.name().equals(run.reason())).orElse(true)
+        && !run.reasonNamesRun();
+  }
+
+  private static List<String> startedBy(RunView run, Messages messages) {
+    Optional<String> opener = run.origin().map(origin -> origin.openedBy().name());
+    List<String> parts = new ArrayList<>();
+    opener.ifPresent(name -> parts.add(messages.text("by.opener", name)));
+    if (!opener.equals(Optional.of(run.requester().name()))) {
+      parts.add(messages.text("by.requester", requester(run, messages)));
+    }
+    return List.copyOf(parts);
+  }
+
+  /** A user by name. An alert or a schedule is named as what it is. */
+  private static String requester(RunView run, Messages messages) {
+    String[] parts = run.requester().name().split(":", 2);
+    return parts.length == 2 && List.of("alert", "schedule").contains(parts[0])
+        ? messages.text("by." + parts[0], parts[1])
+        : run.requester().name();
+  }
+
+  private static List<String> waits(RunView run, Messages messages) {
+    Locale language = messages.language();
+    List<String> waits = new ArrayList<>();
+    if (run.state() == RunState.PAUSED) {
+      waits.add(messages.text("waiting.paused"));
+    }
+    for (RunView.Question request : run.questions()) {
+      waits.add(messages.text("waiting.gate", ChangeWords.approvers(request.missing(), language)));
+    }
+    for (RunView.Form form : run.forms()) {
+      waits.add(messages.text("waiting.form", String.join(", ", form.who())));
+    }
+    for (RunView.Held held : run.held()) {
+      String key = Stopped.frozen(held) ? "waiting.frozen" : "waiting.held";
+      waits.add(messages.text(key, StepHeading.named(run, held.path(), language)));
+    }
+    run.locks().stream()
+        .filter(lock -> !lock.held())
+        .forEach(it -> waits.add(queued(it, messages)));
+    return List.copyOf(waits);
+  }
+
+  private static String queued(RunView.Lock lock, Messages messages) {
+    return lock.holder()
+        .filter(_ -> lock.place() > 0)
+        .map(by -> messages.text("waiting.lock", lock.key(), Integer.toString(lock.place()), by))
+        .orElseGet(() -> messages.text("waiting.lock.asked", lock.key()));
+  }
+
+  /** A worker knows the title of no runbook but that of the run. */
+  private static String label(RunView run, FixOffer offer, Messages messages) {
+    return offer
+        .title()
+        .orElseGet(
+            () ->
+                offer.runbook().equals(run.runbook())
+                    ? messages.text("fix.own", run.title())
+                    : messages.text("fix.other", offer.runbook()));
+  }
+}

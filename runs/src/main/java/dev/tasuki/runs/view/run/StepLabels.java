@@ -1,0 +1,100 @@
+package dev.tasuki.runs.view.run;
+
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.runs.view.StepHeading;
+import dev.tasuki.runs.view.StepView;
+import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Finds the step that a run means where it has stored a path. */
+final class StepLabels {
+  private StepLabels() {}
+
+  /**
+   * The title of the step that a run calls so: by its path, perhaps with what it works on. Absent
+   * if these words are a title already, or name no step.
+   */
+  static Optional<Text> title(RunView view, String label) {
+    for (RunView.Change change : view.changes()) {
+      if (change.what().equals(label) || change.path().equals(label)) {
+        return ofChange(view, change).or(() -> ofTitled(change, label));
+      }
+    }
+    String path = label.split(" ", 2)[0];
+    Optional<StepView> step = find(view, path);
+    if (step.isPresent()) {
+      return step.filter(it -> label.equals(path) || !StepHeading.isTitled(it))
+          .map(StepLabels::translated);
+    }
+    return ofHidden(view, path).or(() -> byAction(view, path));
+  }
+
+  private static Optional<Text> ofTitled(RunView.Change change, String label) {
+    return Optional.of(change.what()).filter(what -> !what.equals(label)).map(Text::literal);
+  }
+
+  /** A call of AWS without a title has its operation in front of its path. */
+  private static Optional<Text> ofChange(RunView view, RunView.Change change) {
+    String what = change.what() + " ";
+    if (!what.isBlank()
+        && !what.startsWith(change.path() + " ")
+        && !what.matches("\\S+: " + Pattern.quote(change.path()) + " .*")) {
+      return Optional.empty();
+    }
+    return find(view, change.path())
+        .map(StepLabels::translated)
+        .or(
+            () ->
+                Optional.of(
+                    translated(
+                        texts ->
+                            StepHeading.untitled("action", change.action(), texts.language()))));
+  }
+
+  /** The tree lacks guards, and an undo that has not begun. They are called after their step. */
+  private static Optional<Text> ofHidden(RunView view, String path) {
+    if (path.startsWith("/premise")) {
+      return Optional.of(translated(texts -> texts.text("kind.premise")));
+    }
+    for (int end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
+      String role = path.substring(end + 1).split("/", 2)[0];
+      String key = List.of("undo", "guard").contains(role) ? "part." + role : "part.other";
+      Optional<StepView> around = find(view, path.substring(0, end));
+      if (around.isPresent()) {
+        return Optional.of(
+            translated(texts -> texts.text(key, StepHeading.text(around.get(), texts.language()))));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The tree lacks the runbook's own {@code finally}, which may be held all the same. */
+  private static Optional<Text> byAction(RunView view, String path) {
+    return view.held().stream()
+        .filter(held -> held.path().equals(path) && !held.action().isEmpty())
+        .findFirst()
+        .map(
+            held ->
+                translated(
+                    texts -> StepHeading.untitled("action", held.action(), texts.language())));
+  }
+
+  private static Optional<StepView> find(RunView view, String path) {
+    return view.steps().stream().filter(step -> step.path().equals(path)).findFirst();
+  }
+
+  private static Text translated(StepView step) {
+    return translated(texts -> StepHeading.text(step, texts.language()));
+  }
+
+  private static Text translated(Function<Messages, String> words) {
+    return Text.translated(
+        words.apply(Messages.of(RunView.class, Locale.ENGLISH)),
+        words.apply(Messages.of(RunView.class, Locale.JAPANESE)));
+  }
+}

@@ -1,0 +1,147 @@
+package dev.tasuki.runs.view.run;
+
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.Text;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Puts the titles of steps in place of their paths in what a run has stored. The stored sentences
+ * keep their paths, since programs read them and histories hold them.
+ */
+public final class StepTitles {
+  /** By key, the argument that is a step's path, perhaps with what it works on behind it. */
+  private static final Map<String, List<Integer>> STEPS =
+      Map.ofEntries(
+          Map.entry("attempt", List.of(0)),
+          Map.entry("began-without-approval", List.of(0)),
+          Map.entry("break-glass-at", List.of(0)),
+          Map.entry("cannot-be-asked", List.of(0)),
+          Map.entry("changed-alone-these", List.of(1)),
+          Map.entry("changed-inputs-at", List.of(1)),
+          Map.entry("close.under-way", List.of(0)),
+          Map.entry("close.unknown", List.of(0)),
+          Map.entry("diagnosed-nothing-changed", List.of(0)),
+          Map.entry("diagnosis.unchecked", List.of(0)),
+          Map.entry("dry-run-stops", List.of(0)),
+          Map.entry("held-at-waits", List.of(0)),
+          Map.entry("known-after", List.of(0)),
+          Map.entry("let-pass-freeze", List.of(1)),
+          Map.entry("lock-no-name", List.of(0)),
+          Map.entry("needs-what-would", List.of(0)),
+          Map.entry("not-part-what", List.of(0)),
+          Map.entry("nothing-read-what", List.of(0)),
+          Map.entry("now.runs", List.of(0)),
+          Map.entry("now.undoes", List.of(0)),
+          Map.entry("question-at-closed", List.of(0)),
+          Map.entry("refused.approved", List.of(0)),
+          Map.entry("refused.closed", List.of(0)),
+          Map.entry("refused.denied", List.of(0)),
+          Map.entry("refused.expired", List.of(0)),
+          Map.entry("refused.preparing", List.of(0)),
+          Map.entry("retry.anew", List.of(1)),
+          Map.entry("review-break-glass", List.of(0)),
+          Map.entry("run-asks-nothing", List.of(0)),
+          Map.entry("run-over-cannot", List.of(0)),
+          Map.entry("run-set-back-earlier-point", List.of(0)),
+          Map.entry("run.accepted", List.of(0)),
+          Map.entry("run.lost.switch", List.of(0)),
+          Map.entry("run.undo-failed", List.of(0)),
+          Map.entry("run.unknown", List.of(0)),
+          Map.entry("take-back-may", List.of(0, 1)),
+          Map.entry("what-comes-finally", List.of(0)));
+
+  /** By key, the argument that lists paths with commas, perhaps in brackets. */
+  private static final Map<String, Integer> LISTS =
+      Map.of("changed-alone-these", 2, "left", 0, "left-as.2", 1, "retry.looks", 1, "unknown", 0);
+
+  /** Their first argument is a path, and the name of an input or a fact behind it. */
+  private static final Set<String> FACTS = Set.of("fact.changed", "fact.new");
+
+  /** A run's last message, or what is wrong, may begin with a step and one of these. */
+  private static final Set<String> AFTER_A_STEP = Set.of(": ", " ");
+
+  /** What holds such messages. Further inside, a word in front of a colon is somebody else's. */
+  private static final Set<String> AROUND_A_MESSAGE =
+      Set.of(" · ", " ", "incident-lists-last", "left-as.2", "now.ended", "run.nothing-changed");
+
+  private static final String OF_ANOTHER_RUN = "child.ended";
+
+  private final Function<String, Optional<Text>> titles;
+
+  private StepTitles(Function<String, Optional<Text>> titles) {
+    this.titles = titles;
+  }
+
+  public static StepTitles of(RunView run) {
+    return new StepTitles(label -> StepLabels.title(run, label));
+  }
+
+  /** From what {@link #neededFor} has kept. */
+  public static StepTitles of(Map<String, Text> kept) {
+    return new StepTitles(label -> Optional.ofNullable(kept.get(label)));
+  }
+
+  /** The same text, with each step called by its title. */
+  public Text in(Text text) {
+    return in(text, true);
+  }
+
+  /** What is called by this path, or is said to be changed in these words. */
+  public Text name(String label) {
+    return titles.apply(label).orElse(Text.literal(label));
+  }
+
+  /** The titles that these texts and labels need, for a reader who has not the whole run. */
+  public SortedMap<String, Text> neededFor(List<Text> texts, List<String> labels) {
+    SortedMap<String, Text> needed = new TreeMap<>();
+    StepTitles noting =
+        new StepTitles(
+            label -> {
+              Optional<Text> title = titles.apply(label);
+              title.ifPresent(it -> needed.put(label, it));
+              return title;
+            });
+    texts.forEach(noting::in);
+    labels.forEach(noting::name);
+    return needed;
+  }
+
+  private Text in(Text text, boolean mayBeginWithStep) {
+    return text.edited(
+        (key, index, argument) -> {
+          if (!argument.isLiteral()) {
+            return key.equals(OF_ANOTHER_RUN)
+                ? argument
+                : in(argument, mayBeginWithStep && AROUND_A_MESSAGE.contains(key));
+          }
+          boolean begins = mayBeginWithStep && index == 0 && AFTER_A_STEP.contains(key);
+          return begins ? name(argument.english()) : argument(key, index, argument);
+        });
+  }
+
+  private Text argument(String key, int index, Text argument) {
+    String said = argument.english();
+    if (STEPS.getOrDefault(key, List.of()).contains(index)) {
+      return name(said);
+    }
+    if (LISTS.getOrDefault(key, -1) == index) {
+      String[] paths = said.replaceAll("^\\[|]$", "").split(", ", -1);
+      return Text.join(", ", Stream.of(paths).map(this::name).toList());
+    }
+    int space = said.indexOf(' ');
+    if (FACTS.contains(key) && index == 0 && space > 0) {
+      return titles
+          .apply(said.substring(0, space))
+          .map(title -> Text.join(" · ", title, said.substring(space + 1)))
+          .orElse(argument);
+    }
+    return argument;
+  }
+}
