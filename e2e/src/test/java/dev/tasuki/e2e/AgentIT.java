@@ -322,6 +322,11 @@ final class AgentIT {
                 .at("/structuredContent/untrusted/effects")
                 .toString())
         .contains("kubernetes.drain-node", "disruptive", recovery.node());
+    assertThat(
+            call(HOLMES, "get_run", Map.of("run", run))
+                .at("/structuredContent/untrusted/awaited")
+                .toString())
+        .contains("Needs: 1 of @", "Expires: ");
     assertThat(new Cli(sandbox, DemoPerson.HANAKO).say("failures"))
         .contains("KubeNodeNotReady", run);
     end(recovery, run);

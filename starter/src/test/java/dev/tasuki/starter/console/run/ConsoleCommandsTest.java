@@ -1,9 +1,9 @@
 package dev.tasuki.starter.console.run;
 
-import dev.tasuki.configuration.TasukiConfiguration.Allowance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.tasuki.configuration.TasukiConfiguration.Allowance;
 import dev.tasuki.protocol.api.FreezeView;
 import dev.tasuki.protocol.api.LockSummary;
 import dev.tasuki.protocol.api.ScheduleSummary;
@@ -31,6 +31,7 @@ import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.console.form.Offers;
 import dev.tasuki.starter.console.status.StatusForms;
 import dev.tasuki.starter.console.status.StatusOrders;
+import dev.tasuki.testing.SampleRequest;
 import dev.tasuki.values.message.Text;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.Post;
@@ -80,25 +81,8 @@ final class ConsoleCommandsTest {
         RunOrders.commands(),
         List.of(
             forms.of(
-                new RunView.Question(
-                    "gate",
-                    1,
-                    "sha256:1",
-                    "Drain?",
-                    "disruptive",
-                    List.of(),
-                    List.of(SRE),
-                    List.of(),
-                    List.of(),
-                    NOW,
-                    NOW,
-                    0,
-                    false,
-                    "",
-                    List.of(),
-                    List.of(),
-                    List.of(),
-                    List.of()),
+                new SampleRequest("gate", 1, "sha256:1", "Drain?", SRE.getFirst(), NOW)
+                    .as(RunView.Question.class, List.of()),
                 true),
             forms.of(
                 new RunView.Held(

@@ -56,7 +56,7 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
     return List.of(
         messages.text("question", escape(card.headline())),
         rows(card),
-        commands(List.of("approve " + answered, "deny " + answered + " --reason …")),
+        commands(List.of("tasuki approve " + answered, "tasuki deny " + answered + " --reason …")),
         "**" + card.lead() + "**",
         String.join("\n", changes));
   }
@@ -74,7 +74,9 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
         messages.text("form", escape(card.headline())),
         String.join("\n", items),
         rows(card),
-        commands(List.of("answer " + view.id() + ' ' + form.path() + " FIELD=VALUE …" + checked)));
+        commands(
+            List.of(
+                "tasuki answer " + view.id() + ' ' + form.path() + " FIELD=VALUE …" + checked)));
   }
 
   private List<String> held(RunView.Held held) {
@@ -108,7 +110,7 @@ record AskedMarkdown(RunView view, Messages messages, ZoneId zone) {
     return messages.text("answer")
         + "\n\n"
         + commands.stream()
-            .map(command -> item(0) + code("tasuki " + command))
+            .map(command -> item(0) + code(command))
             .collect(Collectors.joining("\n"));
   }
 
