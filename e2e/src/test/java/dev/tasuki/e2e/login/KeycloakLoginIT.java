@@ -1,7 +1,9 @@
 package dev.tasuki.e2e.login;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.OnlyInKillMatrix;
@@ -10,16 +12,20 @@ import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.sandbox.tools.ToolsCache;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,9 +50,15 @@ final class KeycloakLoginIT {
   private static final Pattern FORM = Pattern.compile("<form[^>]* action=\"([^\"]+)\"");
   private static final Pattern CONSENT = Pattern.compile("name=\"code\" value=\"([^\"]+)\"");
 
+  private static final Pattern CODE = Pattern.compile("[?&]code=([^&]+)");
+
+  /** Where a hosted client gets its code. Nothing is sent there. */
+  private static final String CALLBACK = "https://agent.invalid/callback";
+
   @TempDir static Path folder;
   private static ChildProcess keycloak;
   private static LoginStarter starter;
+  private static String realm;
 
   private final Map<String, String> cookies = new TreeMap<>();
 
@@ -58,12 +70,12 @@ final class KeycloakLoginIT {
     Path own = folder.resolve("keycloak");
     var _ = ProgramOutput.of(List.of("cp", "-r", cached.toString(), own.toString())).ofSuccess();
     String name = "company-realm.json";
-    try (InputStream realm = KeycloakLoginIT.class.getResourceAsStream(name)) {
+    try (InputStream file = KeycloakLoginIT.class.getResourceAsStream(name)) {
       Path imported = Files.createDirectories(own.resolve("data/import"));
-      Files.copy(Objects.requireNonNull(realm), imported.resolve(name));
+      Files.copy(Objects.requireNonNull(file), imported.resolve(name));
     }
     int port = Ports.free();
-    String realm = "http://127.0.0.1:" + port + "/realms/company";
+    realm = "http://127.0.0.1:" + port + "/realms/company";
     List<String> command =
         List.of(
             own.resolve("bin/kc.sh").toString(),
@@ -130,6 +142,80 @@ final class KeycloakLoginIT {
     assertThat(starter.logIn("no-device-flow")).contains("The flow is disabled for the client");
   }
 
+  @Test
+  void aHostedClientFindsKeycloakAndItsAccessTokenHasTheRightsOfItsAgentAlone(@TempDir Path own)
+      throws Exception {
+    String issuer = "company: { url: \"%s\", audience: plain, by-mail: true }".formatted(realm);
+    String clients =
+        """
+        clients:
+          hosted:
+            runbooks: [workload-diagnose]
+            targets: [prod-a]
+            modes: [diagnose]
+            agent: { sign-in: { issuer: company, claims: { azp: hosted, preferred_username: hanako } } }
+        """;
+    String more =
+        """
+        links: { starter: "https://tasuki.example.com" }
+        clusters: { prod-a: { kubeconfig: unused } }
+        """;
+    try (LoginStarter mcp = new LoginStarter(own, issuer, more, clients)) {
+      JsonNode resource = json(mcp.url() + "/.well-known/oauth-protected-resource/api/v1/mcp", "");
+      JsonNode provider =
+          json(
+              resource.at("/authorization_servers/0").asText()
+                  + "/.well-known/openid-configuration",
+              "");
+      JsonNode tokens =
+          tokensOfHostedClient(provider, resource.path("resource").asText(), "hanako");
+      String access = tokens.path("access_token").asText();
+      String ofJiro =
+          tokensOfHostedClient(provider, resource.path("resource").asText(), "jiro")
+              .path("access_token")
+              .asText();
+      Map<String, Object> query = Map.of("query", "checkout is failing");
+
+      assertThat(mcp.callTool(access, "search_runbooks", query).body())
+          .contains("\"isError\":false", "prod-a");
+      assertThat(mcp.callTool(access, "describe_runbook", Map.of("runbook", "db-failover")).body())
+          .contains("api:hosted", "among its runbooks");
+      assertThat(mcp.post("sessions", access).statusCode()).isEqualTo(401);
+      assertThat(List.of(tokens.path("id_token").asText(), ofJiro))
+          .allSatisfy(
+              token ->
+                  assertThat(mcp.callTool(token, "search_runbooks", query).statusCode())
+                      .isEqualTo(401));
+    }
+  }
+
+  /** The code flow with PKCE, as MCP asks of a client. Keycloak's last redirect is not followed. */
+  private JsonNode tokensOfHostedClient(JsonNode provider, String resource, String user)
+      throws Exception {
+    cookies.clear();
+    String verifier = "v".repeat(43);
+    byte[] hash = MessageDigest.getInstance("SHA-256").digest(verifier.getBytes(UTF_8));
+    String client =
+        "client_id=hosted&redirect_uri=%s&resource=%s"
+            .formatted(URLEncoder.encode(CALLBACK, UTF_8), URLEncoder.encode(resource, UTF_8));
+    URI page =
+        URI.create(
+            "%s?%s&response_type=code&scope=openid&code_challenge_method=S256&code_challenge=%s"
+                .formatted(
+                    provider.path("authorization_endpoint").asText(),
+                    client,
+                    Base64.getUrlEncoder().withoutPadding().encodeToString(hash)));
+    String back = submit(page, visit(page, ""), "username=" + user + "&password=" + user);
+    return json(
+        provider.path("token_endpoint").asText(),
+        "%s&grant_type=authorization_code&code_verifier=%s&code=%s"
+            .formatted(client, verifier, found(CODE, back).group(1)));
+  }
+
+  private JsonNode json(String address, String form) throws Exception {
+    return Json.read(visit(URI.create(address), form), JsonNode.class);
+  }
+
   /** What the command prints. The password of a user is the name. */
   private String logIn(String client, String user) throws Exception {
     Path said = Files.createFile(folder.resolve(client + "-" + user + ".log"));
@@ -173,6 +259,9 @@ final class KeycloakLoginIT {
       cookies.put(cookie.substring(0, cookie.indexOf('=')), cookie.replaceFirst(";.*", ""));
     }
     String next = answer.headers().firstValue("Location").orElse("");
+    if (next.startsWith(CALLBACK)) {
+      return next;
+    }
     return next.isEmpty() ? answer.body() : visit(page.resolve(next), "");
   }
 

@@ -9,6 +9,7 @@ import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.starter.StarterServer;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -43,6 +44,11 @@ final class LoginStarter implements AutoCloseable {
 
   /** With more sections of tasuki.yml. */
   LoginStarter(Path folder, String issuers, String more) throws IOException {
+    this(folder, issuers, more, "");
+  }
+
+  /** With more keys of the section {@code api} too. */
+  LoginStarter(Path folder, String issuers, String more, String api) throws IOException {
     this.folder = folder;
     String text =
         """
@@ -56,7 +62,11 @@ final class LoginStarter implements AutoCloseable {
         issuers:
       %s"""
             .formatted(
-                Ports.free(), Ports.free(), Ports.free(), KEYS.publicText(), issuers.indent(4));
+                Ports.free(),
+                Ports.free(),
+                Ports.free(),
+                KEYS.publicText(),
+                issuers.indent(4) + api.indent(2));
     Loaded read =
         ConfigurationReader.read(
             Files.writeString(folder.resolve("tasuki.yml"), more + text), new TreeMap<>());
@@ -97,6 +107,18 @@ final class LoginStarter implements AutoCloseable {
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString("{\"payloads\":[]}"));
     return send(moreHeaders.length == 0 ? request : request.headers(moreHeaders));
+  }
+
+  /** Calls a tool of MCP. */
+  HttpResponse<String> callTool(String bearer, String tool, Map<String, Object> arguments)
+      throws IOException, InterruptedException {
+    Map<String, Object> call = Map.of("name", tool, "arguments", arguments);
+    String body =
+        Json.write(Map.of("jsonrpc", "2.0", "id", 1, "method", "tools/call", "params", call));
+    return send(
+        request("mcp", bearer)
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(body)));
   }
 
   private HttpRequest.Builder request(String route, String bearer) {
