@@ -82,6 +82,15 @@ public final class RunText {
     return String.join("\n", questions.lines(view, question)) + "\n";
   }
 
+  /** What stands above the requests and the steps: the head, the finding, and the next command. */
+  public String brief(RunView view) {
+    RunCard card = RunCard.of(view, style.language(), times -> LocalTimes.in(times, style.zone()));
+    return String.join("\n", head(view, card))
+        + "\n\n"
+        + String.join("\n", summary(view, card, Optional.empty()))
+        + "\n";
+  }
+
   /** The step tree alone. */
   public String tree(RunView view, Instant now) {
     return String.join("\n", tree.lines(view, now, at -> clock(view, at))) + "\n";
