@@ -64,7 +64,7 @@ final class ConditionPhrases {
   Optional<String> of(ExpressionTree test, boolean holds) {
     if (test instanceof Loop loop) {
       return ConditionWords.is(loop.begins(), false)
-          ? find(loop.over(), " exists", holds)
+          ? find(loop.over(), "exists", holds)
           : Optional.empty();
     }
     if (!(test instanceof Call call) || call.arguments().isEmpty()) {
@@ -74,15 +74,15 @@ final class ConditionPhrases {
     ExpressionTree right = call.arguments().getLast();
     return switch (call.function()) {
       case "hasValue" -> find(left, "", holds);
-      case "endsWith" -> compared(left, " endsWith", right, holds);
-      case "matches" -> find(left, " matches", holds);
+      case "endsWith" -> compared(left, "endsWith", right, holds);
+      case "matches" -> find(left, "matches", holds);
       case "_==_" -> equal(left, right, holds);
       case "_!=_" -> equal(left, right, !holds);
       case "_>_" -> more(left, right, holds);
       case "_<=_" -> more(left, right, !holds);
-      case "_<_" -> compared(left, " <", right, holds);
-      case "_>=_" -> compared(left, " <", right, !holds);
-      case "@in" -> compared(left, " in", right, holds);
+      case "_<_" -> compared(left, "<", right, holds);
+      case "_>=_" -> compared(left, "<", right, !holds);
+      case "@in" -> compared(left, "in", right, holds);
       default -> Optional.empty();
     };
   }
@@ -91,13 +91,13 @@ final class ConditionPhrases {
     if (ConditionWords.is(right, "") || ConditionWords.countsNone(left, right)) {
       return find(left, "", !holds);
     }
-    return compared(left, " ==", right, holds).or(() -> compared(right, " ==", left, holds));
+    return compared(left, "==", right, holds).or(() -> compared(right, "==", left, holds));
   }
 
   private Optional<String> more(ExpressionTree left, ExpressionTree right, boolean holds) {
     return ConditionWords.countsNone(left, right)
         ? find(left, "", holds)
-        : compared(left, " >", right, holds);
+        : compared(left, ">", right, holds);
   }
 
   private Optional<String> compared(
@@ -113,7 +113,7 @@ final class ConditionPhrases {
 
   private Optional<String> find(ExpressionTree value, String test, boolean holds) {
     return keys(value).stream()
-        .flatMap(key -> Stream.ofNullable(ALL.get(key + test)))
+        .flatMap(key -> Stream.ofNullable(ALL.get((key + " " + test).strip())))
         .findFirst()
         .map(
             phrase ->
