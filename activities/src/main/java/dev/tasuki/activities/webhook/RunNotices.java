@@ -93,9 +93,8 @@ public record RunNotices(Locale language, ZoneId zone, Function<RunView, String>
   private List<String> why(RunView view) {
     Optional<FindingLines> finding = FindingLines.of(view, ofRuns());
     List<String> lines = new ArrayList<>();
-    if (finding.filter(FindingLines::tellWhatIsWrong).isEmpty()) {
-      lines.add(local(card(view).wrong()));
-    }
+    lines.add(
+        local(finding.isPresent() ? card(view).wrong(RunCard.Source.ALERT) : card(view).wrong()));
     finding.ifPresent(it -> lines.addAll(plain(it.aboveRequest())));
 
     return lines;

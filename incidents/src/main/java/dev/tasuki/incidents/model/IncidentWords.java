@@ -172,7 +172,9 @@ public final class IncidentWords {
           case LEFTOVER -> Text.of("obstacle.cleanup-item", obstacle.id());
           case DUTY -> Text.of("obstacle.duty", obstacle.id());
         };
-    return obstacle.text().isEmpty() ? what : Text.join(": ", what, obstacle.text());
+    return obstacle.text().isEmpty()
+        ? what
+        : Text.join(": ", what, titles(obstacle.run(), runs).name(obstacle.text()));
   }
 
   public static String phase(IncidentPhase phase, Locale language) {
