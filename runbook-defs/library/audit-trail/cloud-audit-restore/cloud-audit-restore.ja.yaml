@@ -58,6 +58,10 @@ finish-3.message: >-
   保全した変更の件数: ${steps.gap.count.orValue("なし（CloudTrail を参照できません）")}。
   他のリージョンの分は 90 日以内にエクスポートしてください。
   配信先バケット: ${listed(vars.bucket, "なし")}。
+finding.fix: 監査ログ ${listed(params.trail, steps.audit.recorder)} の記録を再開
+finding.cause: '監査ログ ${listed(params.trail, steps.audit.recorder)} の記録に異常があります: ${steps.audit.inWords.ja}。'
+finding.evidence.0: '直近の変更: ${vars.actor.ja}。'
+finding.advice: '${vars.bucket == "" ? "" : "配信先バケット " + vars.bucket + " が自組織のものかと、"}予定された変更かどうかを確認してください。'
 words:
   "Auditing in {0} was interrupted. Last recorded change: {1}. Unless it was agreed, run compromised-identity-contain.":
     "{0} の監査記録が中断されました。記録上の直近の変更：{1}。予定外なら compromised-identity-contain を実行してください。"

@@ -99,6 +99,13 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Restore the audit log ${listed(params.trail, steps.audit.recorder)}
+      finding:
+        object: ${listed(params.trail, steps.audit.recorder)}
+        cause: 'The audit log ${listed(params.trail, steps.audit.recorder)} is not recorded as it should be: ${steps.audit.inWords.en}.'
+        evidence:
+          - 'Last change: ${vars.actor.en}.'
+        advice: 'Check ${vars.bucket == "" ? "" : "whether the bucket " + vars.bucket + " is yours, and "}whether that change was agreed.'
       message: >-
         ${listed(params.trail, steps.audit.recorder)}: ${steps.audit.inWords.en}. It would save the calls since ${vars.since} and fix that.
         Check ${vars.bucket == "" ? "" : "whether the bucket " + vars.bucket + " is yours, and "}the last change: ${vars.actor.en}.

@@ -52,6 +52,11 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Submit ${steps.old.jobs[0]} again
+      finding:
+        object: ${steps.old.jobs[0]}
+        cause: 'The batch job ${steps.old.jobs[0]} failed: ${steps.old.why}.'
+        advice: 'Check whether running it twice is safe, and its log stream: ${listed(steps.old.log, "none")}.'
       message: >-
         ${steps.old.jobs[0]} failed: ${steps.old.why}. It would resubmit it. Check whether running it twice is safe, and its
         log stream: ${listed(steps.old.log, "none")}.

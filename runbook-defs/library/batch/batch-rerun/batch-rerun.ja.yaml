@@ -27,6 +27,5 @@ resume.title: CronJob を再開
 failedAgain.message: ${steps.it.rerun} も失敗しました。ログを読んで原因を解消してください。
 mended.message: ${steps.it.rerun} は成功しました。結果を確認してください。失敗した Job を削除するまで KubeJobFailed は発報し続けます。
 why.title: 原因を診断
-sameAgain.message: ${steps.why.finding.ja}
 ofCronJob.message: ${params.job} には CronJob がないため、作成元から作り直してください。${steps.why.finding.ja}
-finding.message: '${steps.why.finding.ja}開始は ${steps.it.job.created} です。後続の Job が処理済みでないか確認してください: ${listed(steps.it.later, "なし")}。'
+finding.message: '開始は ${steps.it.job.created} です。後続の Job が処理済みでないか確認してください: ${listed(steps.it.later, "なし")}。'

@@ -50,13 +50,14 @@ decide:
     message: '${params.job} has no CronJob, so recreate it from its source. ${steps.why.finding.en}'
   - id: sameAgain                         # such as a memory kill; execute once that is fixed
     when: run.mode == "diagnose" && !steps.why.causes.exists(c, c.fix.action == "rerun" || c.kind == "job-running")
-    finish: { outcome: handed-over, message: "${steps.why.finding.en}" }
+    finish: { outcome: handed-over, finding: true }
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      finding: true
       message: >-
-        ${steps.why.finding.en} It began at ${steps.it.job.created}. Check whether later Jobs did the work: ${listed(steps.it.later, "none")}.
+        It began at ${steps.it.job.created}. Check whether later Jobs did the work: ${listed(steps.it.later, "none")}.
   - id: ended
     assert: steps.it.job.failure != "" || params.deleteRunning
     message: ${params.job} still runs, and may only be slow. If it hangs, start again with deleteRunning=true.

@@ -49,8 +49,18 @@ succeeds.title: エラー率が平常に戻るか、スロットリングがな�
 finish-3.message: ${params.name} は復旧しました。変更をコードに反映し、DLQ を確認してください。
 rollForward.title: エイリアスの向き先を元に戻す
 succeeds.status: '${!result.fresh ? "変更後のデータは CloudWatch にまだありません" : result.rounded + (vars.fails ? " % の呼び出しが失敗" : " % の呼び出しがスロットリング")}'
+finding.harm: 'Lambda 関数 ${params.name} の呼び出しの ${steps.rate.percent} % が失敗しています。${steps.rate.throttled > 0 ? "スロットリングは " + string(steps.rate.throttled) + " 件です。" : ""}'
+finding.cause: ${vars.cause.ja}
+finding.evidence.0: 稼働バージョンは ${steps.fn.version}（${steps.fn.modified}）です。
+finding.evidence.1: '${steps.fn.longest < 0 ? "" : "最長の実行時間は " + string(steps.fn.longest) + " 秒、タイムアウトは " + string(steps.fn.timeout) + " 秒です。"}'
+finding.advice: ログと呼び出し先のシステムを確認してください。
 words:
   version: バージョン
   memory in MB: メモリ（MB）
   timeout in seconds: タイムアウト（秒）
   reserved concurrency: 予約済み同時実行数
+  "{0} runs out of its {1} MB of memory.": "{0} がメモリ {1} MB を使い切っています。"
+  Calls of {0} run into its timeout of {1} s.: "{0} の呼び出しが {1} 秒のタイムアウトに達しています。"
+  "{0} gets more calls at once than the {1} reserved for it.": "{0} の同時呼び出しが、予約済み同時実行数 {1} を超えています。"
+  A canary release of {0} is the likely cause.: "{0} のカナリアリリースが原因とみられます。"
+  The latest release of {0}, version {1}, is the likely cause.: "{0} の最新リリース（バージョン {1}）が原因とみられます。"

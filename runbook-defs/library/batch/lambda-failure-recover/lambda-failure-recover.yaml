@@ -93,10 +93,33 @@ decide:
           to: >-
             {"version": vars.version, "memory": string(vars.doubledMemory), "timeout": string(vars.doubledTimeout),
             "concurrency": string(vars.doubledConcurrency)}[vars.fix]
+          present: >-
+            {"version": steps.fn.version, "memory": string(steps.fn.memory), "timeout": string(steps.fn.timeout),
+            "concurrency": string(steps.fn.reserved)}[vars.fix]
+          cause: >-
+            translated(vars.fix == "memory" ? fill("{0} runs out of its {1} MB of memory.", params.name, steps.fn.memory)
+            : vars.fix == "timeout" ? fill("Calls of {0} run into its timeout of {1} s.", params.name, steps.fn.timeout)
+            : vars.fix == "concurrency" ? fill("{0} gets more calls at once than the {1} reserved for it.", params.name, steps.fn.reserved)
+            : size(steps.fn.weights) > 0 ? fill("A canary release of {0} is the likely cause.", params.name)
+            : fill("The latest release of {0}, version {1}, is the likely cause.", params.name, steps.fn.version))
       - id: finding
         finish:
           fix: 'Set the ${vars.what.en} of ${params.name} to ${vars.to}'
           outcome: done
+          finding:
+            object: ${params.name}
+            harm: >-
+              ${steps.rate.percent} % of the calls of the Lambda function ${params.name} fail.${steps.rate.throttled > 0 ?
+              " Throttled calls: " + string(steps.rate.throttled) + "." : ""}
+            cause: ${vars.cause.en}
+            evidence:
+              - It runs version ${steps.fn.version} of ${steps.fn.modified}.
+              - >-
+                ${steps.fn.longest < 0 ? "" : "Its longest call took " + string(steps.fn.longest) + " s; the timeout is " +
+                string(steps.fn.timeout) + " s."}
+            advice: Check its log, and the systems that it calls.
+            before: ${vars.present}
+            after: ${vars.to}
           message: >-
             ${params.name} fails in ${steps.rate.percent} % of calls; ${counted(steps.rate.throttled, "was", "were")} throttled.
             It runs version ${steps.fn.version} of ${steps.fn.modified}, and its longest call took

@@ -40,3 +40,6 @@ finish-3.message: ${params.pipeline} は今回も成功しませんでした。�
 finish-4.message: ${params.pipeline} は成功しました。不安定だった箇所を記録して修正してください。
 execution.status: '実行の状態: ${result.status}'
 workflow.status: '実行の状態: ${result.status}'
+finding.fix: ${steps.last.place} を再実行
+finding.cause: ${steps.last.place} が失敗しました（${steps.last.error}）。
+finding.advice: 再実行が有効なのは不安定なテスト・ランナーの消失・解消済みの障害だけなので、ログを確認してください。

@@ -46,6 +46,11 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Run ${steps.last.place} again
+      finding:
+        object: ${steps.last.place}
+        cause: '${steps.last.place} has failed: ${steps.last.error}.'
+        advice: 'Check its log: a retry only helps with a flaky test, a lost runner or an outage that is over.'
       message: >-
         ${steps.last.place} has failed: ${steps.last.error}. It would run the failed part once more. Check its log: a
         retry only helps with a flaky test, a lost runner or an outage that is over.

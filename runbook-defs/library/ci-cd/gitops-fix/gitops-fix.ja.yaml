@@ -14,7 +14,7 @@ parameters.only: このオブジェクト（Service/api など）にある原因
 parameters.argoNamespace: Argo CD の Namespace
 parameters.steady: 原因が解消した状態を保つべき時間
 why.title: 原因を診断
-nothing.message: ${steps.why.finding.ja}コミットで修正できる原因は見つかりませんでした。
+nothing.message: コミットで修正できる原因は見つかりませんでした。
 trace.title: 原因のコミットと Git での修正方法を特定
 trace.evidence: 原因のコミットと修正の計画
 byHand.message: ${vars.cause.summary.ja}${steps.trace.origin.ja}${steps.trace.note.ja}

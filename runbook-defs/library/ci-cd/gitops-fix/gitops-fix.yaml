@@ -39,7 +39,7 @@ preflight:
         || c.kind == "config-changed" && c.object.startsWith("ConfigMap/")))
   - id: nothing
     when: size(vars.deployed) == 0
-    finish: { outcome: handed-over, message: "${steps.why.finding.en} No cause was found that a commit would fix.",
+    finish: { outcome: handed-over, finding: true, message: "No cause was found that a commit would fix.",
               next: workload-diagnose, with: { namespace: "${params.namespace}", workload: "${params.workload}" } }
   - set: { cause: "vars.deployed[0]", proposed: "vars.deployed[0].fix" }
   - set:

@@ -42,12 +42,12 @@ preflight:
     with: { namespace: "${params.namespace}", of: "${params.workload}" }
   - id: well                              # never while pods are missing
     when: size(steps.why.causes) == 0
-    finish: { outcome: no-action, message: "${steps.why.finding.en}" }
+    finish: { outcome: no-action, finding: true }
   - { id: app, action: kubernetes.workload, with: { namespace: "${params.namespace}", of: "${params.workload}" } }
   - set: { name: steps.app.workload, fault: steps.app.fault, release: steps.app.release, cause: "steps.why.causes[0]" }
   - id: other
     when: '!vars.cause.kind.startsWith("image-") || vars.cause.workload != vars.name'
-    finish: { outcome: handed-over, message: "${steps.why.finding.en}" }
+    finish: { outcome: handed-over, finding: true }
   - id: pods
     action: kubernetes.list
     with: { apiVersion: v1, kind: Pod, namespace: "${params.namespace}", selector: "${steps.app.selector}" }
@@ -76,12 +76,12 @@ decide:
   - id: inGit
     when: steps.trace.way.orValue("") == "git"
     finish: { fix: 'Fix ${vars.name} in Git',
-              outcome: handed-over, message: "${steps.why.finding.en}", next: gitops-fix, with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
+              outcome: handed-over, finding: true, next: gitops-fix, with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
   - id: newRelease
     when: vars.image == "" && vars.cause.fix.action == "roll-back"
     finish:
       outcome: handed-over
-      message: ${steps.why.finding.en}
+      finding: true
       next: release-rollback
       with: { namespace: "${params.namespace}", workload: "${vars.name}" }
   - id: byHand
@@ -90,15 +90,17 @@ decide:
       || steps.app.managedBy.tool in ["argocd", "flux", "controller"]
     finish:
       outcome: handed-over
+      finding: true
       message: >-
-        ${steps.why.finding.en} An image to set where the workload is defined: ${listed(vars.image, "none is known")}.
+        An image to set where the workload is defined: ${listed(vars.image, "none is known")}.
   - id: finding
     when: run.mode == "diagnose"
     finish:
       fix: 'Give ${vars.name} an image that exists'
       outcome: done
+      finding: true
       message: >-
-        ${steps.why.finding.en} It would set ${vars.image}. Check who removed the tag,
+        It would set ${vars.image}. Check who removed the tag,
         and the lifecycle policy of the repository, which may have deleted the digest too.
 
 protect:

@@ -25,7 +25,7 @@ well.message: ${vars.name} のロールアウトは完了しました。
 parameters.urgent: Argo CD 管理下で、Git を待たずに自動同期を止めて切り戻す
 trace.title: 原因のコミットと、切り戻しを元に戻すコントローラーを確認
 inGit.fix: '${vars.name} を Git で修正'
-inGit.message: '${steps.why.finding.ja}${params.urgent ? "一時停止は維持されないため、Git で修正する必要があります。" : ""}'
+inGit.message: '${params.urgent ? "一時停止は維持されないため、Git で修正する必要があります。" : ""}'
 elsewhere.message: ${vars.name} をクラスター上で切り戻しても維持されません。${vars.note.ja}${steps.why.finding.ja}
 known.message: >-
   ${vars.name}
@@ -38,10 +38,10 @@ rolledBack.message: >-
 back.title: ワークロードを切り戻し
 unchecked.message: ${vars.name} はリリース ${vars.to} で動いていますが、バーンレートは未確認です。手作業で確認し、次の同期より前に Git で revert してください。
 why.title: 原因を診断
-notBlamed.message: ${steps.why.finding.ja}${vars.name} の現在のリリースが原因だと示す根拠はありません。リリースが原因と判断できる場合は、このランブックを実行してください。
+notBlamed.message: ${vars.name} の現在のリリースが原因だと示す根拠はありません。リリースが原因と判断できる場合は、このランブックを実行してください。
 finding.fix: '${vars.name} をロールバック'
 finding.message: >-
-  ${steps.why.finding.ja}実行すると ${vars.from}（${vars.at} にデプロイ）から ${vars.to} に切り戻します（${vars.byArgo ? "履歴 ID、Application " + steps.app.managedBy.name : "リビジョン、" + vars.name}）。データ移行の有無を確認してください。
+  実行すると ${vars.from}（${vars.at} にデプロイ）から ${vars.to} に切り戻します（${vars.byArgo ? "履歴 ID、Application " + steps.app.managedBy.name : "リビジョン、" + vars.name}）。データ移行の有無を確認してください。
 back.gate: >-
   ${vars.name} をリビジョン ${vars.from}（${vars.at} にデプロイ）から ${vars.to} に切り戻しますか？${vars.blamed ? "" : "診断では、このリリースと障害の関連は確認されていません。"}
 words:

@@ -97,13 +97,13 @@ decide:
     finish: { outcome: no-action, message: "${vars.name} has rolled out after all." }
   - id: notBlamed                         # being recent is no evidence
     when: run.mode == "diagnose" && !vars.blamed && !vars.named
-    finish: { outcome: handed-over, message: '${steps.why.finding.en} No evidence ties a failure to the present release of ${vars.name}. If you know better, execute this runbook.',
+    finish: { outcome: handed-over, finding: true, message: 'No evidence ties a failure to the present release of ${vars.name}. If you know better, execute this runbook.',
               next: workload-diagnose, with: { namespace: "${vars.space}", workload: "${vars.name}" } }
   - id: inGit
     when: vars.way == "git" && vars.blamed && !((params.urgent || vars.named) && steps.trace.deployer.pauseHolds.orValue(false))
     finish: { fix: 'Fix ${vars.name} in Git',
               outcome: handed-over, next: gitops-fix,
-              message: '${steps.why.finding.en}${params.urgent ? " A pause would not hold, so the fix has to go through Git." : ""}',
+              finding: true, message: '${params.urgent ? " A pause would not hold, so the fix has to go through Git." : ""}',
               with: { namespace: "${vars.space}", only: '${vars.fix.object.orValue("")}', argoNamespace: "${vars.argoIn}",
                       workload: '${params.workload.startsWith("Application/") ? "" : vars.name}' } }
   - id: elsewhere
@@ -128,7 +128,7 @@ decide:
   - id: finding
     when: run.mode == "diagnose"
     finish: { fix: 'Roll ${vars.name} back',
-              outcome: done, message: '${steps.why.finding.en} This run would roll back to ${vars.to} from ${vars.from}, deployed at ${vars.at}
+              outcome: done, finding: true, message: 'This run would roll back to ${vars.to} from ${vars.from}, deployed at ${vars.at}
               (${vars.byArgo ? "entries of the history of Application " + steps.app.managedBy.name : "revisions of " + vars.name}). Check whether it migrated data.' }
 
 act:

@@ -19,6 +19,7 @@ pods.title: 失敗中・待機中の Pod を確認
 events.title: ノードの警告を確認
 why.title: 最初の Pod の原因を診断
 aws.title: インスタンスについて CloudTrail と AWS Health を確認
+nodeDown.fix: 'ノード ${steps.nodes.down[0]} を置き換え'
 nodeDown.message: ${vars.finding.ja}
 nodeFaulty.message: ${vars.finding.ja}
 podFails.message: ${vars.finding.ja}

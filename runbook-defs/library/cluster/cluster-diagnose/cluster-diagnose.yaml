@@ -43,7 +43,6 @@ preflight:
         title: Find out why ${params.workload} fails
         action: kubernetes.diagnose
         with: { namespace: "${vars.namespaces[0]}", of: "${params.workload}" }
-        keep: { finding: result.finding }
       - id: workloadFound
         finish: { outcome: handed-over, message: "${params.workload} is in ${vars.namespaces[0]}. ${steps.ofWorkload.finding.en}",
                   next: workload-diagnose, with: { namespace: "${vars.namespaces[0]}", workload: "${params.workload}" } }
@@ -67,12 +66,13 @@ preflight:
     title: Which pods fail or wait?
     action: kubernetes.list
     with: { kind: Pod, fields: 'status.phase!=Succeeded${vars.node == "" ? "" : ",spec.nodeName=" + vars.node}', limit: 5000 }
-    keep:                                 # the diagnosis begins with kube-system, on which the others depend
+    keep:                                 # the diagnosis begins on the node that would be replaced, then with kube-system
       count: size(result.items)
       failing: size(result.items.filter(p, !p.ready))
       first: >-
         cel.bind(failing, result.items.filter(p, !p.ready && p.phase != "Failed"),
-        (failing.filter(p, p.namespace == "kube-system") + failing).map(p, [p.namespace, p.name])[?0].orValue([]))
+        (failing.filter(p, p.nodeName in chunks(steps.nodes.down, [1])[?0].orValue([])) + failing.filter(p, p.namespace == "kube-system") + failing)
+        .map(p, [p.namespace, p.name])[?0].orValue([]))
   - id: events
     title: Read the warnings about nodes
     action: kubernetes.events
@@ -83,7 +83,6 @@ preflight:
     when: size(steps.pods.first) > 0
     action: kubernetes.diagnose
     with: { namespace: "${steps.pods.first[0]}", of: "Pod/${steps.pods.first[1]}" }
-    keep: { finding: result.finding, found: "result.causes.exists(c, c.related)" }
     on-failure: continue
   - id: aws
     title: Ask CloudTrail and AWS Health about the instance
@@ -111,12 +110,13 @@ decide:
   - set: { finding: '{"en": vars.found.join(" "), "ja": vars.foundJa.join("")}' }
   - id: nodeDown
     when: size(steps.nodes.down) > 0
-    finish: { outcome: handed-over, message: "${vars.finding.en}", next: node-replace, with: { node: "${steps.nodes.down[0]}" } }
+    finish: { fix: 'Replace the node ${steps.nodes.down[0]}',
+              outcome: handed-over, message: "${vars.finding.en}", next: node-replace, with: { node: "${steps.nodes.down[0]}" } }
   - id: nodeFaulty
     when: vars.node != "" && size(steps.nodes.faults) > 0
     finish: { outcome: handed-over, message: "${vars.finding.en}", next: node-retire, with: { node: "${vars.node}" } }
   - id: podFails
-    when: steps.why.found.orValue(false)
+    when: steps.why.causes.orValue([]).exists(c, c.related)
     finish: { outcome: handed-over, message: "${vars.finding.en}", next: workload-diagnose,
               with: { namespace: "${steps.pods.first[0]}", workload: "Pod/${steps.pods.first[1]}" } }
   - id: nodeQuiet

@@ -38,3 +38,8 @@ onDemand.title: オンデマンドの比率を 100 % に変更
 onDemand.undo: 実行の終わり方にかかわらず比率は元に戻ります。
 spotAgain.title: スポットでの起動に戻す
 finish-3.message: ${params.group} はスポットでの起動に戻りました。オンデマンドを早く入れ替えるにはインスタンスの更新を実行してください。
+finding.fix: ${params.group} を一時的にオンデマンドで起動
+finding.harm: ${params.group} は希望容量 ${steps.group.desired} のうち ${vars.missing} が不足しています。
+finding.cause: Auto Scaling グループ ${params.group} に必要なスポットインスタンスが AWS で不足しています。
+finding.evidence.0: ${steps.launch.error}
+finding.advice: 再発を減らすため、インスタンスタイプとゾーンを増やせないか確認してください。

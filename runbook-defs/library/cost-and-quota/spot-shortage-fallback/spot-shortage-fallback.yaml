@@ -56,6 +56,16 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Launch On-Demand instances in ${params.group} for a while
+      finding:
+        object: ${params.group}
+        harm: ${params.group} lacks ${vars.missing} of its desired capacity of ${steps.group.desired}.
+        cause: AWS has too few Spot instances for the Auto Scaling group ${params.group}.
+        evidence:
+          - ${steps.launch.error}
+        advice: Check whether it can take more instance types and zones, which makes this rarer.
+        before: ${steps.group.onDemand} % On-Demand
+        after: 100 % On-Demand
       message: >-
         ${params.group} lacks ${vars.missing} of ${steps.group.desired}, since Spot is short: ${steps.launch.error} It would
         launch 100 % On-Demand instead of ${steps.group.onDemand} % for a while. Check whether it can take more instance

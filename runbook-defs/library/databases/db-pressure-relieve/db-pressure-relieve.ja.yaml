@@ -15,8 +15,7 @@ parameters.metric: アラームの原因の CloudWatch メトリクス
 parameters.percent: ストレージの増加率（%）。RDS は次の変更を 6 時間拒否することがあります
 parameters.region: リージョン。空なら対象のリージョン
 db.title: データベースで不足しているリソースを特定
-manual.message: ${steps.db.finding.ja}
-finding.message: ${steps.db.finding.ja} 実行するとストレージを ${vars.size.to} GiB に拡張します。
+finding.message: 実行するとストレージを ${vars.size.to} GiB に拡張します。
 before.evidence: ストレージ拡張前の DB インスタンス
 grow.title: ${steps.db.instance} のストレージを拡張
 grow.gate: >-
@@ -28,3 +27,4 @@ grown.status: ${result.size} GiB、ステータスは ${result.status}
 free.title: CloudWatch で空き容量を確認
 free.status: '${result.found ? fill("空きは {0} GiB", result.gib) : "CloudWatch に値がありません"}'
 done.message: ${steps.db.instance} は ${vars.size.to} GiB になり、空きは ${steps.free.gib} GiB です。Terraform や CloudFormation にサイズを反映し、容量が増えた原因を調べてください。
+finding.fix: ${steps.db.instance} のストレージを ${vars.size.to} GiB に拡張

@@ -47,11 +47,12 @@ preflight:
 decide:
   - id: manual
     when: "!steps.db.growth.possible"
-    finish: { outcome: handed-over, message: "${steps.db.finding.en}" }
+    finish: { outcome: handed-over, finding: true }
   - set: { size: steps.db.growth }
   - id: finding
     when: run.mode == "diagnose"
-    finish: { outcome: done, message: "${steps.db.finding.en} This run would grow the storage to ${vars.size.to} GiB." }
+    finish: { fix: 'Grow the storage of ${steps.db.instance} to ${vars.size.to} GiB',
+              outcome: done, finding: true, message: "This run would grow the storage to ${vars.size.to} GiB." }
 
 protect:
   - id: before

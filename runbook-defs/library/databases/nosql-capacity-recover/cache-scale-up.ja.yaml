@@ -22,3 +22,6 @@ enlarge.undo: データが元のサイズに収まらない可能性がありま
 enlarged.title: 新しいノードが稼働するまで確認
 enlarged.status: 'グループの状態とノードタイプ: ${listed(result.groups, "なし")}'
 unmeasured.message: CloudWatch に ${params.node} のメモリのデータがないため、ノードの拡張が有効か判断できません。ノードが稼働しているかと、INFO memory の結果を確認してください。
+finding.fix: ${steps.node.group} を ${steps.sizes.next} に変更
+finding.cause: キャッシュ ${params.node} のメモリが不足しています（使用率 ${int(steps.memory.max)} %）。
+finding.advice: TTL のないキーと maxmemory-policy を確認してください。

@@ -50,6 +50,13 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Change ${steps.node.group} to ${steps.sizes.next}
+      finding:
+        object: ${params.node}
+        cause: 'The cache ${params.node} is running out of memory: ${int(steps.memory.max)} % is in use.'
+        advice: Check keys without a time to live, and the maxmemory-policy.
+        before: ${steps.node.size}
+        after: ${steps.sizes.next}
       message: >-
         ${params.node} uses ${int(steps.memory.max)} % of its memory. It would change all nodes of ${steps.node.group} from
         ${steps.node.size} to ${steps.sizes.next}. Check keys without a time to live, and the maxmemory-policy.

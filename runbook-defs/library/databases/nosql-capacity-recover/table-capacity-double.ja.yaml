@@ -34,3 +34,11 @@ ofIndex.title: インデックスのユニットを設定
 indexBack.title: インデックスのユニットを元に戻す
 raisedUnits.title: キャパシティが反映されるまで確認
 raisedUnits.status: '読み書き合計のユニット数: ${result.reads + result.writes}（目標 ${vars.reads + vars.writes}）'
+finding.fix: '${vars.name} の${steps.load.side == "Read" ? "読み込み" : "書き込み"}キャパシティを ${vars.raised} に引き上げ'
+finding.harm: '${vars.name} の${steps.load.side == "Read" ? "読み込み" : "書き込み"}が直近 15 分に ${steps.load.count} 回スロットリングされました。'
+finding.cause: 'DynamoDB テーブル ${vars.name} への${steps.load.side == "Read" ? "読み込み" : "書き込み"}がキャパシティを超えています。'
+finding.evidence.0: キャパシティは ${vars.units} ユニットです。特定のホットキーが原因ではありません。
+finding.advice: リクエストが増えた呼び出し元と、間隔を空けずに再試行していないかを確認してください。
+hot.harm: ${vars.name} が直近 15 分に ${steps.load.count} 回スロットリングされました。
+hot.cause: DynamoDB テーブル ${vars.name} の 1 つのパーティションにリクエストが集中しています。
+hot.advice: キャパシティを増やしても解消しません。Contributor Insights でキーを特定し、キャッシュするか分散してください。

@@ -27,6 +27,11 @@ steps:
     when: steps.load.hot
     finish:
       outcome: handed-over
+      finding:
+        object: ${vars.name}
+        harm: ${vars.name} was throttled ${counted(steps.load.count, "time")} in 15 minutes.
+        cause: Too many requests go to one partition of the DynamoDB table ${vars.name}.
+        advice: More capacity would not help. Find the key with Contributor Insights, and cache or spread it.
       message: >-
         ${vars.name} was throttled ${counted(steps.load.count, "time")} in 15 minutes. One partition is hot, so more capacity
         would not help. Find the key with Contributor Insights, and cache or spread it.
@@ -53,6 +58,16 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: 'Raise the ${steps.load.side == "Read" ? "read" : "write"} capacity of ${vars.name} to ${vars.raised}'
+      finding:
+        object: ${vars.name}
+        harm: '${steps.load.count} ${steps.load.side == "Read" ? "reads" : "writes"} of ${vars.name} were throttled in 15 minutes.'
+        cause: 'The DynamoDB table ${vars.name} gets more ${steps.load.side == "Read" ? "reads" : "writes"} than its capacity allows.'
+        evidence:
+          - Its capacity is ${counted(vars.units, "unit")}, and no single hot key explains the throttling.
+        advice: Check who sends more than usual, and whether they retry without a pause.
+        before: ${vars.units}
+        after: ${vars.raised}
       message: >-
         ${steps.load.count} ${steps.load.side == "Read" ? "reads" : "writes"} of ${vars.name} were throttled in 15 minutes, and
         not by one hot key. It would raise its ${counted(vars.units, "unit")} to ${vars.raised}. Check who sends more than

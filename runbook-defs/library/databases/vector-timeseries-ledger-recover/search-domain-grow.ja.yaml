@@ -22,3 +22,8 @@ grow.gate: >-
 grow.undo: データが元のサイズに収まらない可能性があります。
 grown.title: 拡張の完了を確認
 grown.status: 'ドメインは${result.busy ? "変更中" : "変更中ではありません"}。各ノードの容量: ${result.gib} GiB'
+finding.fix: ${params.name} の各ノードを ${vars.gib} GiB に拡張
+finding.cause: OpenSearch ドメイン ${params.name} のディスク容量が不足しています。
+finding.evidence.0: 最も逼迫したノードの空きは ${steps.settings.gib} GiB 中 ${vars.left} GiB です。
+finding.evidence.1: クラスターの状態は ${steps.health.colour} です。
+finding.advice: 削除できる古いインデックスと、シャードの偏りを確認してください。

@@ -41,6 +41,16 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Give each node of ${params.name} ${vars.gib} GiB
+      finding:
+        object: ${params.name}
+        cause: The OpenSearch domain ${params.name} is running out of disk space.
+        evidence:
+          - Its fullest node has ${vars.left} of ${steps.settings.gib} GiB free.
+          - Its health is ${steps.health.colour}.
+        advice: Check old indexes that can go, and shards of uneven size.
+        before: ${steps.settings.gib} GiB
+        after: ${vars.gib} GiB
       message: >-
         ${params.name} is ${steps.health.colour}, and its fullest node has ${vars.left} of ${steps.settings.gib} GiB free. It would
         give each node ${vars.gib} GiB. Check old indexes that can go, and shards of uneven size.

@@ -33,6 +33,11 @@ changeBack.title: 元の値に戻す
 answers.title: 変更後のリクエストが成功するまで確認
 finish-2.message: ${params.api}/${steps.api.stage} は復旧しました。次のデプロイで戻らないよう、変更をコードに反映してください。
 answers.status: '${result.points.exists(p, p.at > vars.since) ? string(double(int(result.value * 1000.0)) / 10.0) + " % のリクエストが失敗" : "変更後のデータは CloudWatch にまだありません"}'
+finding.fix: ${params.api}/${steps.api.stage} の${vars.what.ja}を ${vars.remedy[2]} に変更
+finding.harm: API ${params.api}/${steps.api.stage} は、リクエストの ${int(steps.api.failing)} % に 5xx、${int(steps.api.refused)} % に 4xx を返しています。
+finding.cause: '${params.api}/${steps.api.stage} の${!vars.fails ? "レート制限" : steps.api.canary > 0.0 ? "カナリアリリース" : "最新のデプロイ"}が原因とみられます。'
+finding.evidence.0: リクエストは最大で毎秒 ${int(steps.api.rate)} 件です。
+finding.advice: アクセスログとバックエンドを確認してください。
 words:
   the percentage for the canary: カナリアへの振り分け率
   the deployment: デプロイ

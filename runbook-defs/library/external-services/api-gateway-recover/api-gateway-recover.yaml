@@ -60,6 +60,20 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Set ${vars.what.en} of ${params.api}/${steps.api.stage} to ${vars.remedy[2]}
+      finding:
+        object: ${params.api}/${steps.api.stage}
+        harm: >-
+          The API ${params.api}/${steps.api.stage} answers ${int(steps.api.failing)} % of requests with 5xx, and
+          ${int(steps.api.refused)} % with 4xx.
+        cause: >-
+          The likely cause is ${!vars.fails ? "the rate limit" : steps.api.canary > 0.0 ? "the canary release" :
+          "the latest deployment"} of ${params.api}/${steps.api.stage}.
+        evidence:
+          - It gets up to ${counted(int(steps.api.rate), "request")} a second.
+        advice: Check the access log, and the back end.
+        before: ${vars.remedy[1]}
+        after: ${vars.remedy[2]}
       message: >-
         ${params.api}/${steps.api.stage} answers ${int(steps.api.failing)} % with 5xx and ${int(steps.api.refused)} % with 4xx,
         at up to ${counted(int(steps.api.rate), "request")} a second. It would change ${vars.what.en} from ${vars.remedy[1]} to

@@ -39,3 +39,7 @@ inSet.status: '${result.all ? "IP セットに追加されました" : "IP セ�
 passes.message: 攻撃の封じ込めは未完了です。${steps.traffic.name} は ${steps.effect.allowed.join(", ")} をまだ通しているため、アドレスを ${params.ipSet} から削除します。この IP セットのルールを Block にして最優先にし、再実行してください。
 unverified.message: ${vars.added.join(", ")} を ${params.ipSet} に追加し、削除しました。WAF のサンプルを参照できなかったため、封じ込めは未完了として扱ってください。メトリクス AllowedRequests と BlockedRequests を確認してください。
 over.message: ${vars.added.join(", ")} の遮断を終了しました。変更後の WAF のサンプルに、これらのアドレスから通過したリクエストはありませんでした。ほかのアドレスからの通信は未確認です。レート制限ルールがあれば、次回は自動で防げます。
+finding.fix: ${vars.sources.join(", ")} を ${params.keepFor.getHours()} 時間遮断
+finding.cause: ${vars.sources.join(", ")} がそれぞれ、${steps.traffic.name} を通過するリクエストの ${params.share} % 以上を占めます。
+finding.evidence.0: 'アクセスの多いパス: ${listed(steps.traffic.paths, "特になし")}。'
+finding.advice: アドレスの持ち主を確認し、取引先・CDN・携帯キャリアは spare に指定してください。

@@ -67,6 +67,15 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Block ${vars.sources.join(", ")} for ${counted(params.keepFor.getHours(), "hour")}
+      finding:
+        object: ${steps.traffic.name}
+        cause: >-
+          These addresses each send ${params.share} % or more of the requests that ${steps.traffic.name} lets through:
+          ${vars.sources.join(", ")}.
+        evidence:
+          - 'Most requested paths: ${listed(steps.traffic.paths, "none stands out")}.'
+        advice: 'Check who owns them: a partner, a CDN or a mobile carrier belongs in "spare".'
       message: >-
         Addresses that send ${params.share} % or more of what ${steps.traffic.name} lets through: ${vars.sources.join(", ")}. Most
         requested paths: ${listed(steps.traffic.paths, "none stands out")}. It would block them for

@@ -52,3 +52,9 @@ drained.message: >-
   + string(steps.queue.retentionHours) + " 時間に、デッドレターキューは " + string(steps.partner.retentionHours) + " 時間に戻せます。"}
 buffer.title: 連携先の復旧まで処理を退避
 before.evidence: 変更前のキュー
+finding.fix: 連携先の復旧まで ${steps.sources.names[0]} のコンシューマーを停止
+finding.harm: キュー ${steps.sources.names[0]} のメッセージ ${steps.partner.messages} 件を処理できませんでした。
+finding.cause: ${steps.sources.names[0]} のコンシューマーが呼び出す連携先のサービスが停止しています。
+finding.evidence.0: '連携先のヘルスチェック: ${steps.partner.says}'
+finding.evidence.1: 滞留は ${steps.queue.messages} 件で、${steps.queue.retentionHours} 時間で失効します。
+finding.advice: 連携先の障害情報を確認して問い合わせ、キューに他の処理が混在していないかも確認してください。

@@ -84,6 +84,17 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Stop the consumers of ${steps.sources.names[0]} until the partner is back
+      finding:
+        object: ${steps.sources.names[0]}
+        harm: ${counted(steps.partner.messages, "message")} of the queue ${steps.sources.names[0]} could not be processed.
+        cause: The partner's service, which the consumers of ${steps.sources.names[0]} call, is down.
+        evidence:
+          - 'Its health check: ${steps.partner.says}'
+          - >-
+            The queue holds ${counted(steps.queue.messages, "message that expires", "messages that expire")} after
+            ${counted(steps.queue.retentionHours, "hour")}.
+        advice: Check its status page, open a ticket there, and see whether the queue also carries other work.
       message: >-
         The partner is down (${steps.partner.says}): ${counted(steps.partner.messages, "dead letter")}, and ${counted(steps.queue.messages,
         "message that expires", "messages that expire")} after ${counted(steps.queue.retentionHours, "hour")}. It would stop the consumers

@@ -13,7 +13,7 @@ aws.title: CloudTrail と AWS Health を確認
 byName.message: >-
   ${vars.alarms.ja}CloudTrail に ${params.resource} の名前で記録された最新の変更: ${steps.changes.inWords.value().ja}。
   ARN で記録された変更と AWS Health は確認していません。
-finding.message: ${steps.aws.finding.value().ja}${vars.alarms.ja}
+finding.message: ${vars.alarms.ja}
 words:
   The alarms could not be read.: アラームを読み取れませんでした。
   No alarm of this account has {0} as a dimension and fires.: このアカウントに、{0} をディメンションとする発報中のアラームはありません。

@@ -60,4 +60,4 @@ decide:
         ${vars.alarms.en} The latest change that CloudTrail lists under the name ${params.resource}: ${steps.changes.inWords.value().en}.
         Changes under its ARN, and AWS Health, were not checked.
   - id: finding
-    finish: { outcome: handed-over, message: "${steps.aws.finding.value().en} ${vars.alarms.en}" }
+    finish: { outcome: handed-over, finding: true, message: "${vars.alarms.en}" }

@@ -15,14 +15,13 @@ parameters.normal: 平常時の 5xx の割合（%）
 parameters.steady: エラー率が平常を保つべき時間
 parameters.region: リージョン。空なら対象のリージョン
 lb.title: ターゲットの状態とエラー数を確認
-manual.message: ${steps.lb.finding.ja}
 finding.fix: '${vars.names.join(", ")} の登録を解除'
-finding.message: ${steps.lb.finding.ja} 実行すると ${vars.names.join(", ")} の登録を解除します。
+finding.message: 実行すると ${vars.names.join(", ")} の登録を解除します。
 before.evidence: 登録解除前のターゲット
 deregister.title: ${vars.names.join(", ")} の登録を解除
 deregister.gate: >-
   ${vars.names.join(", ")} の登録を解除しますか？処理中のリクエストは完了でき、負荷はほかのターゲットに移ります。
-  解除したターゲットは、Auto Scaling グループや ECS サービスが置き換えることがあります。${steps.lb.finding.ja}
+  解除したターゲットは、Auto Scaling グループや ECS サービスが置き換えることがあります。
 register.title: ターゲットを再登録
 tracks.title: 登録を解除したターゲットを追跡
 calm.title: エラー率が平常に戻るまで確認

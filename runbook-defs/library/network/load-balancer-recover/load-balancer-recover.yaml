@@ -41,12 +41,12 @@ preflight:
 decide:
   - id: manual
     when: size(steps.lb.outliers) == 0
-    finish: { outcome: handed-over, message: "${steps.lb.finding.en}" }
+    finish: { outcome: handed-over, finding: true }
   - set: { names: "steps.lb.outliers.map(t, t.id)" }
   - id: finding
     when: run.mode == "diagnose"
     finish: { fix: 'Deregister ${vars.names.join(", ")}',
-              outcome: done, message: '${steps.lb.finding.en} This run would deregister ${vars.names.join(", ")}.' }
+              outcome: done, finding: true, message: 'This run would deregister ${vars.names.join(", ")}.' }
 
 protect:
   - id: before
@@ -60,7 +60,7 @@ act:
     title: Deregister ${vars.names.join(", ")}
     gate: >-
       Deregister ${vars.names.join(", ")}? Open requests may finish, and the other targets take the load. An Auto Scaling group
-      or ECS service may then replace what was deregistered. ${steps.lb.finding.en}
+      or ECS service may then replace what was deregistered.
     guards:
       - targets-stand-out: { loadBalancer: "${params.loadBalancer}", targetGroup: "${steps.lb.targetGroup}", targets: "${vars.names}", region: "${params.region}" }
     action: aws.call

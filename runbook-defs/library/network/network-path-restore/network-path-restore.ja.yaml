@@ -44,3 +44,9 @@ restored.message: ${params.resource} に差分が残っています。設定を�
 finish-2.message: 'ルールは復元しましたが、経路は不通のままです: ${steps.analyzer.why.orValue('''')}'
 finish-3.message: '${params.resource} のルールを復元しました。IaC で管理している場合は、次の適用で消えないようコードも修正してください。切れた接続を保持したままのクライアントは再起動してください。${!params.host.hasValue() ? "接続はテストしていません。" : ""}'
 connects.status: '${result.ok ? "接続に成功しました" : "接続できません: " + result.error}'
+finding.fix: ${params.resource} のルールを復元
+finding.cause: ${params.resource} のネットワークルールが変更され、${params.goodAt} には許可されていた通信を遮断しています。
+finding.evidence.0: '失われたルール: ${steps.drift.lostInWords.ja}。'
+finding.evidence.1: '追加されたルール: ${steps.drift.addedInWords.ja}。'
+finding.evidence.2: '直近の変更: ${steps.changes.inWords.ja}。'
+finding.advice: 意図した変更かどうか確認してください。

@@ -84,6 +84,15 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Restore the rules of ${params.resource}
+      finding:
+        object: ${params.resource}
+        cause: The network rules of ${params.resource} have changed, and block traffic that was allowed at ${params.goodAt}.
+        evidence:
+          - 'Lost rules: ${steps.drift.lostInWords.en}.'
+          - 'New rules: ${steps.drift.addedInWords.en}.'
+          - 'Last change: ${steps.changes.inWords.en}.'
+        advice: Check whether that change was intended.
       message: >-
         Since ${params.goodAt}, ${params.resource} has lost ${steps.drift.lostInWords.en}. New rules:
         ${steps.drift.addedInWords.en}. It would put back what is lost and remove new denials. Check whether that was

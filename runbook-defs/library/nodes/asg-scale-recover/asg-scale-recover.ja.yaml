@@ -38,3 +38,8 @@ widen.gate: >-
   追加するサブネットは ${vars.remedy == "subnets" ? params.addSubnets.join(", ") : "なし"} です。
   台数が増えると費用も増え、ゾーンが増えるとインスタンスが再配置されます。
 finish-4.message: ${params.group} は希望する台数になりました。変更をコードに反映し、新しいノードの参加を確認してください。
+finding.fix: '${params.group} の${{"resume": "起動を再開", "maximum": "最大数を引き上げ", "template": "起動テンプレートを切り戻し", "subnets": "サブネットを追加"}[vars.remedy]}'
+finding.harm: ${params.group} は ${steps.group.desired} 台中 ${steps.group.serving} 台で、台数を増やせません。
+finding.cause: 'Auto Scaling グループ ${params.group} は、${{"resume": "インスタンスの起動が中断されています", "maximum": "最大数に達しています", "template": "現在の起動テンプレートでは起動できません", "subnets": "サブネットに空き容量または IP アドレスがありません"}[vars.remedy]}。'
+finding.evidence.0: '${steps.launch.error == "" ? "" : "直近の起動エラー: " + steps.launch.error}'
+finding.advice: グループを最後に変更した人と理由を確認してください。

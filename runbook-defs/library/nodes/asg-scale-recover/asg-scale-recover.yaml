@@ -74,6 +74,21 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: >-
+        ${{"resume": "Resume launching", "maximum": "Raise the maximum", "template": "Roll back the launch template", "subnets":
+        "Add the subnets"}[vars.remedy]} in ${params.group}
+      finding:
+        object: ${params.group}
+        harm: ${params.group} has ${steps.group.serving} of ${counted(steps.group.desired, "instance")}, and cannot grow.
+        cause: >-
+          The Auto Scaling group ${params.group} ${{"resume": "has launching suspended", "maximum": "has reached its maximum size",
+          "template": "cannot launch from its launch template", "subnets":
+          "finds no capacity or addresses in its subnets"}[vars.remedy]}.
+        evidence:
+          - '${steps.launch.error == "" ? "" : "Its last launch failed with: " + steps.launch.error}'
+        advice: Check who changed the group last, and why.
+        before: '${vars.remedy == "maximum" ? string(steps.group.most) : vars.remedy == "template" ? string(vars.current) : ""}'
+        after: '${vars.remedy == "maximum" ? string(vars.most) : vars.remedy == "template" ? string(vars.version) : ""}'
       message: >-
         ${params.group} has ${steps.group.serving} of ${counted(steps.group.desired, "instance")} (maximum ${steps.group.most}).
         Its last launch failed with: ${listed(steps.launch.error, "nothing")}. It would ${{"resume": "resume launching, which is

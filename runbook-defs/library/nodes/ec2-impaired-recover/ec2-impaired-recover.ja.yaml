@@ -46,3 +46,8 @@ finish-3.message: >-
   ルートボリュームを別のインスタンスに接続して修復するか、以前のイメージに戻してください。
 finish-4.message: ${params.instance} は復旧しました。サービスを確認してから、スナップショットを削除してください。
 passes.status: 'ホストとインスタンスのステータスチェック: ${listed(result.checks, "まだありません")}'
+finding.fix: '${params.instance} のスナップショットを取得して${vars.move ? "停止・起動" : "再起動"}'
+finding.cause: 'EC2 インスタンス ${params.instance} は、${steps.checks.host ? "ホストかボリュームに障害または廃止予定があります" : "OS が応答していません"}。'
+finding.evidence.0: '${steps.machine.panic ? "コンソールにカーネルパニックがあります" : steps.machine.silent ? "コンソール出力が空のため、カーネルパニックの有無は不明です" : "コンソールにカーネルパニックはありません"}。'
+finding.evidence.1: インスタンスタイプは ${steps.machine.type}、イメージは ${steps.machine.image} です。
+finding.advice: コンソール出力と、同じイメージの他のインスタンスを確認してください。

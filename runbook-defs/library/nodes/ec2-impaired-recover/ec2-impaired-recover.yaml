@@ -59,6 +59,18 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: 'Take snapshots of ${params.instance}, and ${vars.move ? "stop and start it" : "reboot it"}'
+      finding:
+        object: ${params.instance}
+        cause: >-
+          The EC2 instance ${params.instance} ${steps.checks.host ? "has a host or volume that fails or is to be retired" :
+          "has an operating system that does not answer"}.
+        evidence:
+          - >-
+            Its console shows ${steps.machine.panic ? "a kernel panic" : steps.machine.silent ?
+            "nothing, so a kernel panic is not ruled out" : "no kernel panic"}.
+          - Its type is ${steps.machine.type}, and its image ${steps.machine.image}.
+        advice: Check the console output, and other instances with this image.
       message: >-
         ${params.instance} (${steps.machine.type}, image ${steps.machine.image}) ${steps.checks.host ? "has a host or
         volume that fails or is to be retired" : "has a system that does not answer"}. Its console shows

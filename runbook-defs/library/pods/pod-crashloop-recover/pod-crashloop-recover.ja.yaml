@@ -32,14 +32,8 @@ mended.message: >-
 back.title: ワークロードを切り戻し
 restart.title: ワークロードを再起動
 why.title: 原因を診断
-well.message: ${steps.why.finding.ja}
-memory.message: ${steps.why.finding.ja}
-node.message: ${steps.why.finding.ja}
 trace.title: Git で修正できるか確認
 inGit.fix: '${vars.name} を Git で修正'
-inGit.message: ${steps.why.finding.ja}
-gitOps.message: ${steps.why.finding.ja}
-byHand.message: ${steps.why.finding.ja}
 finding.fix: '${vars.cause.fix.title.ja}'
 finding.message: >-
-  ${steps.why.finding.ja}発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
+  発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。

@@ -49,7 +49,7 @@ preflight:
         No cause was found, but Tasuki may not read ${vars.denied.join(", ")}. Apply the roles that "tasuki permissions" generates, and start again.
   - id: well                              # never while pods are missing
     when: size(steps.why.causes) == 0
-    finish: { outcome: no-action, message: "${steps.why.finding.en}" }
+    finish: { outcome: no-action, finding: true }
   - id: app
     title: Read the workload, its pods and its releases
     action: kubernetes.workload
@@ -76,31 +76,31 @@ decide:
   - id: inGit
     when: steps.trace.way.orValue("") == "git"
     finish: { fix: 'Fix ${vars.name} in Git',
-              outcome: handed-over, message: "${steps.why.finding.en}", next: gitops-fix, with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
+              outcome: handed-over, finding: true, next: gitops-fix, with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
   - id: memory
     when: params.setting == "" && (vars.fix == "raise-memory" || vars.cause.kind == "evicted")
     finish:
       outcome: handed-over
-      message: ${steps.why.finding.en}
+      finding: true
       next: pod-oom-eviction-recover
       with: { namespace: "${params.namespace}", workload: "${vars.name}" }
   - id: node
     when: vars.cause.kind == "node-down" && vars.cause.object.startsWith("Node/")
     finish:
       outcome: handed-over
-      message: ${steps.why.finding.en}
+      finding: true
       next: node-replace
       with: { node: '${vars.cause.object.split("/")[1]}' }
   - id: gitOps                            # the tool would bring the release back at once
     when: vars.badRelease && steps.app.managedBy.tool in ["argocd", "flux", "controller"]
     finish:
       outcome: handed-over
-      message: ${steps.why.finding.en}
+      finding: true
       next: release-rollback
       with: { namespace: "${params.namespace}", workload: "${vars.name}", recent: "${params.recent}" }
   - id: byHand
     when: vars.name.startsWith("Pod/") || vars.fault.pod == "" || params.setting == "" && !vars.badRelease && vars.fix != "restart"
-    finish: { outcome: handed-over, message: "${steps.why.finding.en}", next: workload-diagnose,
+    finish: { outcome: handed-over, finding: true, next: workload-diagnose,
               with: { namespace: "${params.namespace}", workload: "${vars.name}" } }
   - id: checks
     when: vars.badRelease
@@ -111,8 +111,9 @@ decide:
     finish:
       fix: '${vars.cause.fix.title.en}'
       outcome: done
+      finding: true
       message: >-
-        ${steps.why.finding.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.
+        Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.
 
 act:
   - lock: workload/${params.namespace}/${vars.name}

@@ -33,20 +33,16 @@ raised.message: >-
   ${vars.app.workload} の Pod は ${vars.newMi}Mi で正常です。${steps.harm.summary.ja}${vars.left.ja}
 raise.title: メモリの上限を引き上げ
 why.title: 原因を診断
-well.message: ${steps.why.finding.ja}
-pressed.message: ${steps.why.finding.ja}
-other.message: ${steps.why.finding.ja}
-findingEvicted.message: ${steps.why.finding.ja}
 byHand.message: >-
-  ${steps.why.finding.ja}リソースは管理元で変更してください。単独の Pod、init コンテナ、ロールアウト途中では Tasuki は変更しません。
+  リソースは管理元で変更してください。単独の Pod、init コンテナ、ロールアウト途中では Tasuki は変更しません。
 parameters.urgent: Argo CD 管理下で、Git を待たずに自動同期を止めて上限を引き上げる
 trace.title: 新しい上限を元に戻すコントローラーを確認
 inGit.fix: '${vars.app.workload} を Git で修正'
-inGit.message: '${steps.why.finding.ja}${params.urgent ? "一時停止は維持されないため、Git で修正する必要があります。" : ""}'
+inGit.message: '${params.urgent ? "一時停止は維持されないため、Git で修正する必要があります。" : ""}'
 elsewhere.message: ${vars.cause.summary.ja}${vars.cause.fix.text.ja}${vars.note.ja}
 finding.fix: '${vars.app.workload} のメモリ上限を ${vars.newMi}Mi に引き上げ'
 finding.message: >-
-  ${steps.why.finding.ja}この Pod の使用量の p99 は ${listed(steps.usual.mi.orValue(""), "未計測")} です。${vars.cause.fix.after == string(vars.newMi) + "Mi"
+  この Pod の使用量の p99 は ${listed(steps.usual.mi.orValue(""), "未計測")} です。${vars.cause.fix.after == string(vars.newMi) + "Mi"
   ? "" : "実行すると上限を " + string(vars.newMi) + "Mi に上げます。"}
 words:
   Auto-sync is paused until Git has the limit too; tasuki temporary shows what that waits for.: Git に上限が反映されるまで自動同期は一時停止します。状況は tasuki temporary で確認できます。

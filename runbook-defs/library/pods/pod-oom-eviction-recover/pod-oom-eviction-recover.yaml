@@ -59,16 +59,16 @@ preflight:                                # a false assert undoes and ends the r
     with: { namespace: "${vars.app.namespace}", of: "${vars.app.workload}" }
   - id: well                              # never while pods are missing
     when: size(steps.why.causes) == 0
-    finish: { outcome: no-action, message: "${steps.why.finding.en}" }
+    finish: { outcome: no-action, finding: true }
   - set: { cause: "steps.why.causes[0]" }
   - id: pressed
     when: vars.cause.kind == "node-pressure"
-    finish: { outcome: handed-over, message: "${steps.why.finding.en}", next: node-retire, with: { node: '${vars.cause.object.split("/")[1]}' } }
+    finish: { outcome: handed-over, finding: true, next: node-retire, with: { node: '${vars.cause.object.split("/")[1]}' } }
   - id: other                             # such as a pod's own storage limit
     when: >-
       vars.cause.workload != vars.app.workload
       || !(vars.fault.status == "Evicted" ? vars.cause.kind == "evicted" : vars.cause.kind.startsWith("memory-") && vars.cause.container == vars.fault.container)
-    finish: { outcome: handed-over, message: "${steps.why.finding.en}" }
+    finish: { outcome: handed-over, finding: true }
   - id: proof
     title: Save logs, manifest and events as evidence
     run: workload-evidence
@@ -85,7 +85,7 @@ decide:
     when: >-
       vars.app.workload.startsWith("Pod/") || vars.fault.status != "Evicted"
       && (vars.oldMi == 0 || vars.fault.init || vars.app.olderFailing > 0)
-    finish: { outcome: handed-over, message: '${steps.why.finding.en} Set its resources at their source: Tasuki does not for a
+    finish: { outcome: handed-over, finding: true, message: 'Set its resources at their source: Tasuki does not for a
               single pod, an init container or an unfinished rollout.' }
   - id: trace
     title: Find out who would revert a new limit
@@ -102,7 +102,7 @@ decide:
     when: vars.way == "git" && !(params.urgent && vars.pauses)
     finish: { fix: 'Fix ${vars.app.workload} in Git',
               outcome: handed-over, next: gitops-fix,
-              message: '${steps.why.finding.en}${params.urgent ? " A pause would not hold, so the fix has to go through Git." : ""}',
+              finding: true, message: '${params.urgent ? " A pause would not hold, so the fix has to go through Git." : ""}',
               with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", argoNamespace: "${vars.argoIn}" } }
   - id: elsewhere
     when: vars.way in ["manual", "corrected"]
@@ -111,7 +111,7 @@ decide:
 act:
   - id: findingEvicted
     when: run.mode == "diagnose" && vars.fault.status == "Evicted"
-    finish: { outcome: done, message: "${steps.why.finding.en}" }
+    finish: { outcome: done, finding: true }
   - id: evicted
     when: vars.fault.status == "Evicted"
     run: workload-clear-evicted           # ends the run
@@ -130,7 +130,7 @@ act:
   - id: finding
     when: run.mode == "diagnose"
     finish: { fix: 'Raise the memory limit of ${vars.app.workload} to ${vars.newMi}Mi',
-              outcome: done, message: '${steps.why.finding.en} This pod: p99 use ${listed(steps.usual.mi.orValue(""), "not measured")}.${vars.cause.fix.after == string(vars.newMi) + "Mi"
+              outcome: done, finding: true, message: 'This pod: p99 use ${listed(steps.usual.mi.orValue(""), "not measured")}.${vars.cause.fix.after == string(vars.newMi) + "Mi"
               ? "" : " This run would raise the limit to " + string(vars.newMi) + "Mi."}' }
   - lock: workload/${vars.app.namespace}/${vars.app.workload}
     steps:

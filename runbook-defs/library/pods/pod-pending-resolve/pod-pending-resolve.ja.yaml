@@ -22,12 +22,10 @@ placed.status: 'ノードを待っている Pod: ${result.waiting} 個${vars.cau
 placed.title: 不足していた Pod が作成され、ノードに配置されたことを確認
 why.title: 原因を診断
 parameters.workload: Pod/NAME など。空なら Namespace 全体
-well.message: ${steps.why.finding.ja}
-other.message: ${steps.why.finding.ja}
-controlled.message: ${steps.why.finding.ja}${steps.control.where.value().ja}
-byHand.message: ${steps.why.finding.ja}ノードを追加するには nodegroup を指定して再実行してください。
+controlled.message: ${steps.control.where.value().ja}
+byHand.message: ノードを追加するには nodegroup を指定して再実行してください。
 finding.message: >-
-  ${steps.why.finding.ja}実行すると ${vars.cause == "quota" ? vars.limits : vars.cause == "nodes" ? params.nodegroup : vars.scalers[0].name}
+  実行すると ${vars.cause == "quota" ? vars.limits : vars.cause == "nodes" ? params.nodegroup : vars.scalers[0].name}
   を ${params.percent} % 増やします。
 room.message: >-
   ${params.namespace} にノードを待っている Pod はありません。${steps.harm.summary.ja}変更を Git にも反映してください。

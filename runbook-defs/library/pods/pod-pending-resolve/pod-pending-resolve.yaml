@@ -42,7 +42,7 @@ preflight:
     with: { namespace: "${params.namespace}", of: "${params.workload}" }
   - id: well                              # never while pods are missing
     when: size(steps.why.causes) == 0
-    finish: { outcome: no-action, message: "${steps.why.finding.en}" }
+    finish: { outcome: no-action, finding: true }
   - { id: it, run: pending-state, with: { namespace: "${params.namespace}" } }
 
 decide:
@@ -56,11 +56,11 @@ decide:
         : "autoscaler-at-maximum" in vars.kinds && steps.it.waiting == 0 && size(vars.scalers) > 0 ? "autoscaler" : ""
   - id: other
     when: vars.cause == ""
-    finish: { outcome: handed-over, message: "${steps.why.finding.en}", next: workload-diagnose,
+    finish: { outcome: handed-over, finding: true, next: workload-diagnose,
               with: { namespace: "${params.namespace}", workload: "${params.workload}" } }
   - id: byHand
     when: vars.cause == "nodes" && params.nodegroup == ""
-    finish: { outcome: handed-over, message: '${steps.why.finding.en} To add nodes, start again with "nodegroup".' }
+    finish: { outcome: handed-over, finding: true, message: 'To add nodes, start again with "nodegroup".' }
   - id: control
     when: vars.cause != "nodes"
     action: kubernetes.controllers
@@ -71,13 +71,14 @@ decide:
       field: '${vars.cause == "quota" ? "/spec/hard" : "/spec/maxReplicas"}'
   - id: controlled
     when: steps.control.reverts.orValue(false)
-    finish: { outcome: handed-over, message: "${steps.why.finding.en} ${steps.control.where.value().en}" }
+    finish: { outcome: handed-over, finding: true, message: "${steps.control.where.value().en}" }
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      finding: true
       message: >-
-        ${steps.why.finding.en} This run would add ${params.percent} % to
+        This run would add ${params.percent} % to
         ${vars.cause == "quota" ? vars.limits : vars.cause == "nodes" ? params.nodegroup : vars.scalers[0].name}.
 
 protect:

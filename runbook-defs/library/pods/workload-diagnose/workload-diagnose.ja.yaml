@@ -19,12 +19,12 @@ parameters.downtime: ロールアウト中の Pod 不足を許容する
 parameters.steady: 原因が解消した状態を保つべき時間
 aws.title: 経路上のリソースについて CloudTrail と AWS Health を確認
 why.title: 原因を診断
-nothing.message: '${vars.found.ja}${params.only == "" ? "" : "次のオブジェクトに原因はありません: " + params.only + "。"}'
+nothing.message: '${vars.unchecked.ja}${params.only == "" ? "" : "次のオブジェクトに原因はありません: " + params.only + "。"}'
 guarded.message: >-
-  ${vars.found.ja}${vars.own[0].fix.object} は保護されています。手動で変更するか、may-change と RBAC で許可したうえで protected=true を指定して再実行してください。
+  ${vars.unchecked.ja}${vars.own[0].fix.object} は保護されています。手動で変更するか、may-change と RBAC で許可したうえで protected=true を指定して再実行してください。
 finding.fix: '${vars.fixes[0].fix.title.ja}'
 finding.message: >-
-  ${vars.found.ja}発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
+  ${vars.unchecked.ja}発報中のアラート: ${listed(steps.around.awsIssues + steps.around.alerts, "確認できたものなし")}。
 before.evidence: 変更前の診断結果
 again.title: 原因の解消とワークロードの稼働を確認
 again.status: ${result.finding.ja}
@@ -39,17 +39,18 @@ release.message: ${vars.said.ja}
 memory.message: ${vars.said.ja}
 trace.title: 原因のコミットと、修正が維持される方法を確認
 inGit.fix: '${vars.object} を Git で修正'
-inGit.message: ${vars.found.ja}
+inGit.message: ${vars.unchecked.ja}
 sync.message: ${vars.said.ja}
 unsynced.message: ${vars.said.ja}
-node.message: ${vars.found.ja}
-webhook.message: ${vars.found.ja}
-policy.message: ${vars.found.ja}
-job.message: ${vars.found.ja}
-slowNode.message: ${vars.found.ja}
-neighbour.message: ${vars.found.ja}
-volume.message: ${vars.found.ja}
+node.message: ${vars.unchecked.ja}
+webhook.message: ${vars.unchecked.ja}
+policy.message: ${vars.unchecked.ja}
+job.message: ${vars.unchecked.ja}
+slowNode.message: ${vars.unchecked.ja}
+neighbour.message: ${vars.unchecked.ja}
+volume.message: ${vars.unchecked.ja}
 last.title: ほかに残っている問題を確認
+untraced.message: ${vars.unchecked.ja}
 byHand.message: ${vars.said.ja}
 before.title: 診断結果を証跡として保全
 nodes.title: ノードへの Pod の配置を許可

@@ -489,6 +489,12 @@ cases:
       trace: { way: corrected, note: { en: The branch main no longer has the fault. } }
     expect: { outcome: handed-over, message: no longer has the fault, states: { unsynced: done }, ran: [] }
 
+  - name: a fix that would not stay is handed over with the place to edit
+    answers:
+      why: { causes: [{ related: true, kind: release, managedBy: { tool: argocd, name: shop }, fix: { action: roll-back, namespace: shop, object: Deployment/api } }] }
+      trace: { way: manual, note: { en: Edit the chart. } }
+    expect: { outcome: handed-over, message: Edit the chart, states: { byHand: done }, ran: [] }
+
   - name: an edited ConfigMap whose earlier value only Git knows goes to gitops-fix
     answers:
       why: { causes: [{ related: true, kind: config-changed, namespace: shop, object: ConfigMap/edge, managedBy: { tool: flux }, fix: { action: manual } }] }

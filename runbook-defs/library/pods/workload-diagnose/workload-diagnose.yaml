@@ -74,24 +74,25 @@ preflight:
 decide:
   - set:
       unchecked: >-
-        translated(target.account == "" ? "AWS was not checked: the cluster has no account."
+        translated(steps.aws.finding.hasValue() ? "" : target.account == "" ? "AWS was not checked: the cluster has no account."
         : size(steps.why.aws) == 0 ? "No AWS resource was found on the path." : "AWS could not be checked.")
       related: steps.why.causes.filter(c, c.related && params.only in ["", c.object, c.fix.object])
   - set:
-      found: translated(fill("{0} {1}", steps.why.finding.en, steps.aws.finding.optMap(f, f.en).orValue(vars.unchecked.en)))
       own: vars.related.filter(c, fixChoice(c) in ["own", "protected"])
       fixes: vars.related.filter(c, fixChoice(c) == "own" || params.protected && fixChoice(c) == "protected")
   - id: nothing
     when: size(vars.related) == 0
     finish:
       outcome: handed-over
-      message: '${vars.found.en}${params.only == "" ? "" : " No cause is in " + params.only + "."}'
+      finding: true
+      message: '${vars.unchecked.en}${params.only == "" ? "" : " No cause is in " + params.only + "."}'
   - id: guarded
     when: size(vars.fixes) == 0 && size(vars.own) > 0
     finish:
       outcome: handed-over
+      finding: true
       message: >-
-        ${vars.found.en} ${vars.own[0].fix.object} is protected. Change it manually, or allow it with may-change and RBAC and
+        ${vars.unchecked.en} ${vars.own[0].fix.object} is protected. Change it manually, or allow it with may-change and RBAC and
         start again with protected=true.
   - id: elsewhere
     title: Hand the first cause over, with the runbook that fits it
@@ -117,13 +118,14 @@ decide:
       - set:
           way: 'steps.trace.way.orValue(vars.tool == "argocd" ? "pause" : "manual")'
           said: >-                        # the whole finding would leave no room for the place to edit
-            translated(steps.trace.note.optMap(n, n.en).orValue("") == "" ? vars.found.en
+            translated(steps.trace.note.optMap(n, n.en).orValue("") == ""
+            ? fill("{0} {1}", steps.why.finding.en, steps.aws.finding.optMap(f, f.en).orValue(vars.unchecked.en))
             : fill("{0} {1} {2}", vars.related[0].summary.en, steps.trace.value().origin.en, steps.trace.value().note.en))
           argoIn: listed(steps.trace.deployer.namespace.orValue(""), "argocd")
       - id: inGit
         when: vars.way == "git" && vars.object.split("/")[0] != "Role" && vars.home != "kube-system"
         finish: { fix: 'Fix ${vars.object} in Git',
-                  outcome: handed-over, message: "${vars.found.en}", next: gitops-fix,
+                  outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: gitops-fix,
                   with: { namespace: "${params.namespace}", workload: "${params.workload}", only: "${vars.object}" } }
       - id: release
         when: vars.action == "roll-back" && vars.way in ["pause", "direct"]
@@ -143,35 +145,38 @@ decide:
                   with: { application: "${vars.related[0].managedBy.name}", namespace: "${vars.argoIn}" } }
       - id: node
         when: vars.kind == "node-down" && vars.object.startsWith("Node/")
-        finish: { outcome: handed-over, message: "${vars.found.en}", next: node-replace, with: { node: "${vars.name}" } }
+        finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: node-replace, with: { node: "${vars.name}" } }
       - id: slowNode
         when: vars.kind == "node-slow" && vars.object.startsWith("Node/")
-        finish: { outcome: handed-over, message: "${vars.found.en}", next: node-retire, with: { node: "${vars.name}" } }
+        finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: node-retire, with: { node: "${vars.name}" } }
       - id: neighbour                     # the reason is the name of the node
         when: vars.kind == "noisy-neighbour"
-        finish: { outcome: handed-over, message: "${vars.found.en}", next: node-load-relieve,
+        finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: node-load-relieve,
                   with: { node: "${vars.related[0].reason}", resource: cpu } }
       - id: volume
         when: vars.action == "grow-volume"
-        finish: { outcome: handed-over, message: "${vars.found.en}", next: volume-capacity-iops-recover,
+        finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: volume-capacity-iops-recover,
                   with: { volume: "${vars.home}/${vars.name}" } }
       - id: webhook
         when: vars.kind == "webhook" && vars.action == "set-field"
-        finish: { outcome: handed-over, message: "${vars.found.en}", next: admission-webhook-bypass, with: { bypass: true } }
+        finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: admission-webhook-bypass, with: { bypass: true } }
       - id: policy
         when: vars.action == "delete" && vars.object.startsWith("NetworkPolicy/") && vars.tool == ""
-        finish: { outcome: handed-over, message: "${vars.found.en}", next: network-policy-restore,
+        finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: network-policy-restore,
                   with: { namespace: "${vars.home}", policy: "${vars.name}", delete: true } }
       - id: job
         when: vars.action == "rerun"
-        finish: { outcome: handed-over, message: "${vars.found.en}", next: batch-rerun,
+        finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: batch-rerun,
                   with: { namespace: "${vars.home}", job: "${vars.name}" } }
+      - id: untraced
+        when: steps.trace.note.optMap(n, n.en).orValue("") == ""
+        finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}" }
       - id: byHand
         finish: { outcome: handed-over, message: "${vars.said.en}" }
   - id: finding
     when: run.mode == "diagnose"
     finish: { fix: '${vars.fixes[0].fix.title.en}',
-              outcome: done, message: '${vars.found.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.' }
+              outcome: done, finding: true, message: '${vars.unchecked.en} Alerts that fire: ${listed(steps.around.awsIssues + steps.around.alerts, "none known")}.' }
 
 protect:
   - id: before

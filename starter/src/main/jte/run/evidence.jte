@@ -28,7 +28,7 @@
             @for(var change : changes)
               <li>
                 @template.parts.time(words = words, at = change.at()) <strong>${change.object()}</strong>
-                @if(!change.before().equals(change.after()))<span class="code">${change.field()}: ${change.before()} → ${change.after()}</span>@endif
+                @if(!change.before().equals(change.after()))<span class="code">${change.field()}: ${change.before()} → ${change.after()}</span>@elseif(change.after().isEmpty() && !change.field().isEmpty())<span class="code">${change.field()}</span>@endif
                 @if(!change.by().isEmpty())<span class="muted">${words.text("by", change.by())}</span>@endif
               </li>
             @endfor

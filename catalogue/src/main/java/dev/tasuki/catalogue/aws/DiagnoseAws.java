@@ -59,7 +59,11 @@ public final class DiagnoseAws {
               value =
                   "The causes, other events with the latest first, and what could not be checked, to be shown as it is.",
               example = "{ en: CloudTrail has no change of orders. }")
-          Bilingual finding) {
+          Bilingual finding,
+      @Describe(
+              value = "The same finding in parts, which the run keeps and shows as a card.",
+              example = "{ causes: [ { object: orders } ] }")
+          AwsFinding details) {
     public Output {
       causes = List.copyOf(causes);
     }

@@ -70,7 +70,11 @@ public final class DiagnoseDatabase {
       @Describe(
               value = "How its storage should grow.",
               example = "{ possible: true, from: 100, to: 125 }")
-          Growth growth) {
+          Growth growth,
+      @Describe(
+              value = "The same finding in parts, which the run keeps and shows as a card.",
+              example = "{ causes: [ { object: orders } ] }")
+          AwsFinding details) {
     public Output {
       causes = List.copyOf(causes);
     }

@@ -82,7 +82,11 @@ public final class DiagnoseLoadBalancer {
       @Describe(
               value = "The percentage of them that targets answered with 5xx; 0 if not measured.",
               example = "12.5")
-          double errorPercent) {
+          double errorPercent,
+      @Describe(
+              value = "The same finding in parts, which the run keeps and shows as a card.",
+              example = "{ causes: [ { object: api } ] }")
+          AwsFinding details) {
     public Output {
       causes = List.copyOf(causes);
       outliers = List.copyOf(outliers);

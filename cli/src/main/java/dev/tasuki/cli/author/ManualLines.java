@@ -176,7 +176,9 @@ final class ManualLines {
       case Step.Choose choose -> choose(choose);
       case Step.Ask ask -> ask(ask);
       case Step.Finish finish -> {
-        comment(texts.text("manual.finish", finish.outcome().word(), shown(finish.message())));
+        comment(
+            texts.text(
+                "manual.finish", finish.outcome().word(), shown(PlannedSteps.result(finish))));
         finish
             .next()
             .ifPresent(next -> comment(texts.text("manual.next", other(next, finish.with()))));

@@ -1,5 +1,6 @@
 package dev.tasuki.diagnosis.aws;
 
+import dev.tasuki.catalogue.aws.AwsFinding;
 import dev.tasuki.catalogue.aws.DiagnoseAws;
 import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
@@ -37,7 +38,7 @@ public final class AwsRules {
       Pattern.compile(".*Tag.*|(Create|Copy|Delete)\\w*Snapshots?|AssumeRole.*|CreateGrant");
 
   /** The lowest rank is the strongest evidence. */
-  private record Entry(AwsResource resource, Instant at, int rank, Text text) {}
+  private record Entry(AwsResource resource, Instant at, int rank, Text text, Text advice) {}
 
   private AwsRules() {}
 
@@ -46,9 +47,7 @@ public final class AwsRules {
         Stream.of(
                 facts.events().stream().map(AwsRules::entry),
                 facts.series().stream().flatMap(one -> entry(one, now).stream()),
-                facts.changes().stream()
-                    .filter(change -> !HARMLESS.matcher(change.operation()).matches())
-                    .map(AwsRules::entry))
+                facts.changes().stream().filter(AwsRules::mayHarm).map(AwsRules::entry))
             .flatMap(some -> some)
             .sorted(Comparator.comparing(Entry::at).reversed())
             .toList();
@@ -87,7 +86,60 @@ public final class AwsRules {
     return new DiagnoseAws.Output(
         causes.stream().map(cause -> cause.resource().id()).toList(),
         facts.trailGaps().isEmpty() && facts.healthGaps().isEmpty(),
-        Bilingual.of(Text.join(" ", parts)));
+        Bilingual.of(Text.join(" ", parts)),
+        details(causes, entries, facts));
+  }
+
+  private static AwsFinding details(List<Entry> causes, List<Entry> entries, AwsFacts facts) {
+    List<AwsResource> blamed = causes.stream().map(Entry::resource).toList();
+    return AwsFinding.of(
+        Text.EMPTY,
+        causes.stream().map(cause -> cause(cause, entries)).toList(),
+        facts.changes().stream()
+            .filter(AwsRules::mayHarm)
+            .sorted(Comparator.comparing(TrailChange::at).reversed())
+            .map(
+                it ->
+                    new AwsFinding.Change(
+                        it.at(), ShortText.of(it.resource().id(), 255), it.by(), it.operation()))
+            .distinct()
+            .toList(),
+        entries.stream()
+            .filter(one -> !blamed.contains(one.resource()))
+            .map(AwsRules::sentence)
+            .toList(),
+        Stream.of(
+                facts.trailGaps(),
+                facts.healthGaps(),
+                facts.metricGaps(),
+                List.of(Text.of("aws-side.no-network")))
+            .flatMap(gaps -> gaps.stream().limit(2))
+            .toList());
+  }
+
+  /** Its evidence is the error, and what else has happened to the resource. */
+  private static AwsFinding.Cause cause(Entry cause, List<Entry> entries) {
+    AwsResource resource = cause.resource();
+    List<Text> evidence = new ArrayList<>();
+    evidence.add(
+        Text.of(
+            "aws-side.error",
+            resource.usedBy(),
+            resource.id(),
+            ShortText.of(resource.error(), 120)));
+    entries.stream()
+        .filter(one -> one.resource().equals(resource) && !one.equals(cause))
+        .map(AwsRules::sentence)
+        .forEach(evidence::add);
+    return AwsFinding.Cause.of(resource.id(), sentence(cause), evidence, cause.advice());
+  }
+
+  private static Text sentence(Entry entry) {
+    return Text.of("aws-side.sentence", entry.text());
+  }
+
+  private static boolean mayHarm(TrailChange change) {
+    return !HARMLESS.matcher(change.operation()).matches();
   }
 
   private static Entry entry(TrailChange change) {
@@ -95,7 +147,7 @@ public final class AwsRules {
     Text text =
         Text.of(
             "aws-side.change", by, change.operation(), change.resource().id(), time(change.at()));
-    return new Entry(change.resource(), change.at(), 1, text);
+    return new Entry(change.resource(), change.at(), 1, text, Text.of("aws-side.change.advice"));
   }
 
   private static Entry entry(HealthEvent event) {
@@ -104,12 +156,14 @@ public final class AwsRules {
             event.resource(),
             event.since(),
             0,
-            Text.of("aws-side.event", event.code(), event.resource().id(), time(event.since())))
+            Text.of("aws-side.event", event.code(), event.resource().id(), time(event.since())),
+            Text.of("aws-side.event.advice"))
         : new Entry(
             event.resource(),
             event.since(),
             3,
-            Text.of("aws-side.issue", event.code(), time(event.since())));
+            Text.of("aws-side.issue", event.code(), time(event.since())),
+            Text.of("aws-side.event.advice"));
   }
 
   /** A rise, or storage that will be used up within hours. CloudWatch is some minutes behind. */
@@ -132,7 +186,8 @@ public final class AwsRules {
                           series.part(),
                           series.object(),
                           series.shown(series.last()),
-                          Situation.rounded(trend.timeTo(0)))));
+                          Situation.rounded(trend.timeTo(0))),
+                      Text.of("aws-side.falls.advice")));
     }
     return Rise.in(series, series.end())
         .filter(rise -> !rise.over())
@@ -148,7 +203,8 @@ public final class AwsRules {
                         series.object(),
                         series.shown(rise.usual()),
                         series.shown(rise.level()),
-                        time(rise.since()))));
+                        time(rise.since())),
+                    Text.of("aws-side.rose.advice")));
   }
 
   private static String time(Instant at) {

@@ -101,7 +101,12 @@ final class NothingUnused implements Rule {
   private static void answer(
       Subject subject, PlacedStep placed, Step.Action action, SortedSet<Reference> read) {
     boolean reads = subject.facts(action).isPresent() && !subject.changes(action);
-    boolean works = action.waits() || action.evidence().isPresent();
+    boolean shown =
+        FindingDiagnosed.givesFinding(action)
+            && subject.body().stream()
+                .map(PlacedStep::step)
+                .anyMatch(FindingDiagnosed::endsWithFinding);
+    boolean works = action.waits() || action.evidence().isPresent() || shown;
     boolean named =
         action.head().named()
             && (read.contains(new Reference("steps", action.name()))

@@ -61,6 +61,7 @@ public final class RunbookChecker {
           inRunbooks(new BranchesApart()),
           everywhere(new CoversUsed()),
           everywhere(new TextsMeant()),
+          everywhere(new FindingDiagnosed()),
           everywhere(new NothingUnused()));
 
   private RunbookChecker() {}

@@ -377,6 +377,7 @@ public sealed interface Step {
    * @param with its parameters
    * @param verified whether it was measured that the harm is gone; only with {@code done}
    * @param fix names what an execution of this runbook, or of {@code next}, would do
+   * @param finding what the run has found, as data
    */
   record Finish(
       Head head,
@@ -385,25 +386,27 @@ public sealed interface Step {
       Optional<Template> next,
       SortedMap<String, Object> with,
       Optional<Template> verified,
-      Optional<Template> fix)
+      Optional<Template> fix,
+      Optional<FinishFinding> finding)
       implements Leaf {
     public Finish {
       with = Collections.unmodifiableSortedMap(new TreeMap<>(with));
     }
 
-    /** One that names no fix, and says nothing about verification. */
+    /** One that names no fix or finding, and says nothing about verification. */
     public Finish(
         Head head,
         FinishOutcome outcome,
         Template message,
         Optional<Template> next,
         SortedMap<String, Object> with) {
-      this(head, outcome, message, next, with, Optional.empty(), Optional.empty());
+      this(
+          head, outcome, message, next, with, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     @Override
     public Finish copy(Head head, Cover cover) {
-      return new Finish(head, outcome, message, next, with, verified, fix);
+      return new Finish(head, outcome, message, next, with, verified, fix, finding);
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.link;
 
 import dev.tasuki.runbook.definition.ActionBuilder;
 import dev.tasuki.runbook.definition.Cover;
+import dev.tasuki.runbook.definition.FinishFinding;
 import dev.tasuki.runbook.definition.FormField;
 import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.GuardDefinition;
@@ -25,10 +26,12 @@ import java.util.stream.IntStream;
  * The texts that users read of runbooks, blocks and guards, each under its key: {@code title},
  * {@code temporary}, {@code parameters.NAME}, and of steps {@code STEP.title}, {@code STEP.gate},
  * {@code STEP.text}, {@code STEP.fields.NAME}, {@code STEP.checklist.0}, {@code STEP.cases.0},
- * {@code STEP.message}, {@code STEP.status}, {@code STEP.give-up}, {@code STEP.evidence} and {@code
- * STEP.undo}. What has no translation stays as it is.
+ * {@code STEP.message}, {@code STEP.status}, {@code STEP.give-up}, {@code STEP.evidence}, {@code
+ * STEP.undo} and {@code STEP.fix}, and of a finding {@code STEP.harm}, {@code STEP.cause}, {@code
+ * STEP.evidence.0} and {@code STEP.advice}. What has no translation stays as it is.
  */
 public final class Translation {
+  private final String language;
   private final Function<String, SortedMap<String, String>> texts;
 
   /**
@@ -36,7 +39,8 @@ public final class Translation {
    *
    * @param texts of a runbook, block or guard, by its id; empty where there are none
    */
-  public Translation(Function<String, SortedMap<String, String>> texts) {
+  public Translation(String language, Function<String, SortedMap<String, String>> texts) {
+    this.language = language;
     this.texts = texts;
   }
 
@@ -48,7 +52,7 @@ public final class Translation {
           found.put(key, text);
           return text;
         };
-    new Texts(collect, _ -> untouched()).definition(definition);
+    new Texts("en", collect, _ -> untouched()).definition(definition);
     return found;
   }
 
@@ -67,22 +71,25 @@ public final class Translation {
 
   private Texts translating(String id) {
     Map<String, String> own = texts.apply(id);
-    return new Texts(own::getOrDefault, this::translating);
+    return new Texts(own.isEmpty() ? "en" : language, own::getOrDefault, this::translating);
   }
 
   private static Texts untouched() {
-    return new Texts((_, text) -> text, _ -> untouched());
+    return new Texts("en", (_, text) -> text, _ -> untouched());
   }
 
   /** Goes over all texts of one file. */
   private static final class Texts extends Rewriting {
+    private final String language;
+
     /** Key and text → what becomes of the text. */
     private final BinaryOperator<String> replace;
 
     /** For the steps of a block that was copied in, by its id. */
     private final Function<String, Texts> ofBlock;
 
-    Texts(BinaryOperator<String> replace, Function<String, Texts> ofBlock) {
+    Texts(String language, BinaryOperator<String> replace, Function<String, Texts> ofBlock) {
+      this.language = language;
       this.replace = replace;
       this.ofBlock = ofBlock;
     }
@@ -169,17 +176,40 @@ public final class Translation {
             case Step.Ask ask -> ask(head, ask);
             case Step.Assert a ->
                 new Step.Assert(head, a.condition(), template(name + ".message", a.message()));
-            case Step.Finish f ->
-                new Step.Finish(
-                    head,
-                    f.outcome(),
-                    template(name + ".message", f.message()),
-                    f.next(),
-                    f.with(),
-                    f.verified(),
-                    template(name + ".fix", f.fix()));
+            case Step.Finish finish -> finish(head, finish);
             case Step.Leaf _, Step.Composite _, Step.Block _ -> now;
           });
+    }
+
+    private Step finish(Step.Head head, Step.Finish f) {
+      String name = head.name();
+      boolean onlyFinding = f.finding().isPresent() && f.message().text().isEmpty();
+      return new Step.Finish(
+          head,
+          f.outcome(),
+          onlyFinding ? f.message() : template(name + ".message", f.message()),
+          f.next(),
+          f.with(),
+          f.verified(),
+          template(name + ".fix", f.fix()),
+          f.finding().map(finding -> finding(name, finding)));
+    }
+
+    private FinishFinding finding(String name, FinishFinding finding) {
+      return switch (finding) {
+        case FinishFinding.OfDiagnoses _ -> new FinishFinding.OfDiagnoses(language);
+        case FinishFinding.Stated it ->
+            new FinishFinding.Stated(
+                it.object(),
+                template(name + ".harm", it.harm()),
+                template(name + ".cause", it.cause()),
+                IntStream.range(0, it.evidence().size())
+                    .mapToObj(i -> template(name + ".evidence." + i, it.evidence().get(i)))
+                    .toList(),
+                template(name + ".advice", it.advice()),
+                it.before(),
+                it.after());
+      };
     }
 
     private Until until(String name, Until until) {

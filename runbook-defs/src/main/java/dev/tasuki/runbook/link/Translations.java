@@ -216,6 +216,6 @@ public final class Translations {
   public Translation into(String language) {
     SortedMap<String, SortedMap<String, String>> byId =
         texts.getOrDefault(language, new TreeMap<>());
-    return new Translation(id -> byId.getOrDefault(id, new TreeMap<>()));
+    return new Translation(language, id -> byId.getOrDefault(id, new TreeMap<>()));
   }
 }

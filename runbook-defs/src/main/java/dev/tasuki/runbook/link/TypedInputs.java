@@ -127,7 +127,8 @@ final class TypedInputs extends Rewriting {
                       "finish",
                       "with"),
                   finish.verified(),
-                  finish.fix());
+                  finish.fix(),
+                  finish.finding());
           case Step.Leaf _, Step.Composite _ -> step;
         });
   }

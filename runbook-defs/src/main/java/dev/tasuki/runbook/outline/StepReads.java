@@ -2,6 +2,7 @@ package dev.tasuki.runbook.outline;
 
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.FinishFinding;
 import dev.tasuki.runbook.definition.FormField;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.Step;
@@ -62,6 +63,9 @@ public final class StepReads {
         tree(finish.with());
         templates(finish.verified());
         templates(finish.fix());
+        if (finish.finding().orElse(null) instanceof FinishFinding.Stated stated) {
+          stated.templates().forEach(this::template);
+        }
       }
     }
   }

@@ -5,12 +5,14 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.runbook.definition.ChildMode;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.FinishFinding;
 import dev.tasuki.runbook.definition.FormField;
 import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.definition.GuardUse;
 import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.pinned.ActionFacts;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -116,7 +118,7 @@ public final class PlannedSteps {
       case Step.Finish finish -> {
         List<String> words = new ArrayList<>();
         words.add(finish.outcome().word());
-        words.add(shown.of(finish.message()));
+        words.add(shown.of(result(finish)));
         finish.next().map(shown::of).ifPresent(words::add);
         add(finish, depth, Kind.FINISH, words);
       }
@@ -278,5 +280,15 @@ public final class PlannedSteps {
       Optional<String> risk, Optional<String> undo, Optional<Text> noUndo, Optional<String> calls) {
     static final Called NOTHING =
         new Called(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  /**
+   * The message of a {@code finish}, after a placeholder for the finding if the result begins with
+   * that.
+   */
+  public static Template result(Step.Finish finish) {
+    return finish.finding().orElse(null) instanceof FinishFinding.OfDiagnoses
+        ? new Template(("${steps.diagnosis.finding} " + finish.message().text()).strip())
+        : finish.message();
   }
 }

@@ -239,12 +239,20 @@ final class StepSchema {
         "finish",
         object(
             StepKind.FINISH.meaning(),
-            List.of("outcome", "message"),
+            List.of("outcome"),
             schema(
                 "outcome",
                 word("How it ended.", Keywords.OUTCOMES.keySet()),
                 "message",
-                text("The text that is shown."),
+                text("The text that is shown. Required, except with finding: true."),
+                "finding",
+                schema(
+                    "description",
+                    "true for the finding of the run's diagnoses, or a finding in parts.",
+                    "anyOf",
+                    List.of(
+                        bool("The result begins with the finding of the run's diagnoses."),
+                        statedFinding())),
                 "next",
                 text("With handed-over: the runbook that is proposed to responders."),
                 "with",
@@ -272,5 +280,19 @@ final class StepSchema {
   private static Map<String, Object> atLeastOne(Map<String, Object> list) {
     list.put("minItems", 1);
     return list;
+  }
+
+  private static Map<String, Object> statedFinding() {
+    return object(
+        "What the message says, in parts.",
+        List.of("object", "cause"),
+        schema(
+            "object", text("The name of what is at fault."),
+            "harm", text("What users suffer."),
+            "cause", text("One plain sentence."),
+            "evidence", list("What shows the cause.", text("One line; left out if it is empty.")),
+            "advice", text("What to check or do by hand."),
+            "before", text("The present value of what the fix would change."),
+            "after", text("Its new value.")));
   }
 }

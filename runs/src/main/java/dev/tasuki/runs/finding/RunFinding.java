@@ -1,5 +1,6 @@
 package dev.tasuki.runs.finding;
 
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.metrics.Unit;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
  * @param leads what no rule explains, and causes that nothing ties to what was asked about
  * @param unchecked what could not be read
  * @param recovery the last measurement of the harm after a change
+ * @param remark what the run's result says beyond this finding; absent unless a {@code finish} has
+ *     ended the run with it
  */
 public record RunFinding(
     Instant at,
@@ -26,8 +29,37 @@ public record RunFinding(
     List<RecentChange> changes,
     List<Measured> series,
     List<FindingText> leads,
-    List<String> unchecked,
-    Optional<Remeasured> recovery) {
+    List<FindingText> unchecked,
+    Optional<Remeasured> recovery,
+    Optional<Text> remark) {
+  private static final int MOST_OF_A_LIST = 16;
+
+  /** One with which no run has ended yet. */
+  public RunFinding(
+      Instant at,
+      List<FindingText> texts,
+      Optional<FindingText> harm,
+      List<FoundFault> causes,
+      List<String> route,
+      List<RecentChange> changes,
+      List<Measured> series,
+      List<FindingText> leads,
+      List<FindingText> unchecked,
+      Optional<Remeasured> recovery) {
+    this(
+        at,
+        texts,
+        harm,
+        causes,
+        route,
+        changes,
+        series,
+        leads,
+        unchecked,
+        recovery,
+        Optional.empty());
+  }
+
   public RunFinding {
     texts = List.copyOf(texts);
     causes = List.copyOf(causes);
@@ -41,7 +73,8 @@ public record RunFinding(
   /**
    * One cause. What does not apply is empty.
    *
-   * @param kind as the diagnosis calls it, such as {@code crash}; {@code aws} for a resource of AWS
+   * @param kind as the diagnosis calls it, such as {@code crash}. It begins with {@code aws} for a
+   *     resource of AWS, and with {@code runbook:} if a runbook has stated the cause
    * @param evidence such as log lines with their counts, and the commit
    * @param fix in words, or instructions
    * @param before the present value of what the fix would change
@@ -94,7 +127,67 @@ public record RunFinding(
 
   public RunFinding with(Remeasured measured) {
     return new RunFinding(
-        at, texts, harm, causes, route, changes, series, leads, unchecked, Optional.of(measured));
+        at,
+        texts,
+        harm,
+        causes,
+        route,
+        changes,
+        series,
+        leads,
+        unchecked,
+        Optional.of(measured),
+        remark);
+  }
+
+  public RunFinding remarking(Text said) {
+    return new RunFinding(
+        at,
+        texts,
+        harm,
+        causes,
+        route,
+        changes,
+        series,
+        leads,
+        unchecked,
+        recovery,
+        Optional.of(said));
+  }
+
+  /**
+   * The harm and the first cause, for the run of a fix. That run works out the values of its change
+   * anew, so they are left out.
+   */
+  public Optional<RunFinding> forItsFix() {
+    if (causes.isEmpty()) {
+      return Optional.empty();
+    }
+    FoundFault it = causes.getFirst();
+    FoundFault first =
+        new FoundFault(
+            it.kind(),
+            it.namespace(),
+            it.object(),
+            it.pod(),
+            it.container(),
+            it.summary(),
+            it.evidence(),
+            it.fix(),
+            "",
+            "");
+    return Optional.of(
+        new RunFinding(
+            at,
+            List.of(),
+            harm,
+            List.of(first),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            unchecked,
+            Optional.empty()));
   }
 
   /** Together with what a further diagnosis has found. */
@@ -102,14 +195,14 @@ public record RunFinding(
     return new RunFinding(
         at,
         both(texts, more.texts),
-        harm,
+        harm.or(more::harm),
         both(causes, more.causes),
-        route,
-        changes,
-        series,
+        route.isEmpty() ? more.route : route,
+        both(changes, more.changes),
+        both(series, more.series),
         both(leads, more.leads),
-        unchecked,
-        recovery);
+        both(unchecked, more.unchecked),
+        recovery.or(more::recovery));
   }
 
   /** Without what only a page shows. A run's history has the finding once for each message. */
@@ -124,10 +217,11 @@ public record RunFinding(
         List.of(),
         leads,
         unchecked,
-        recovery.map(it -> new Remeasured(it.gone(), it.summary(), Optional.empty())));
+        recovery.map(it -> new Remeasured(it.gone(), it.summary(), Optional.empty())),
+        remark);
   }
 
   private static <T> List<T> both(List<T> first, List<T> second) {
-    return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    return Stream.concat(first.stream(), second.stream()).distinct().limit(MOST_OF_A_LIST).toList();
   }
 }

@@ -5,7 +5,9 @@ import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.FixOrigin;
+import dev.tasuki.runs.view.run.StepTitles;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +56,7 @@ public record FindingCard(
   public static Optional<FindingCard> of(RunView run, Locale language) {
     Optional<RunFinding.FoundFault> first =
         run.finding().flatMap(it -> it.causes().stream().findFirst());
-    String result = tellsResult(run) ? run.result().in(language) : "";
+    String result = tellsResult(run) ? StepTitles.of(run).in(run.result()).in(language) : "";
     String cause =
         first
             .map(it -> it.summary().in(language))
@@ -87,16 +89,14 @@ public record FindingCard(
             first
                 .filter(it -> !it.before().equals(it.after()))
                 .map(it -> new ValueChange(it.before(), it.after())),
-            first.isEmpty() && run.origin().isEmpty()
-                ? ""
-                : without(result, all(run, RunFinding::texts).toList()),
+            first.isEmpty() && run.origin().isEmpty() ? "" : remark(run, result, language),
             all(run, RunFinding::route).toList(),
             all(run, RunFinding::causes).skip(1).map(it -> it.summary().in(language)).toList(),
             all(run, RunFinding::leads)
                 .map(it -> it.in(language))
                 .filter(it -> !cause.contains(it))
                 .toList(),
-            all(run, RunFinding::unchecked).toList(),
+            all(run, RunFinding::unchecked).map(it -> it.in(language)).toList(),
             first.map(FindingCard::commands).orElse(List.of()),
             recovery));
   }
@@ -121,7 +121,19 @@ public record FindingCard(
     return run.finding().map(part).stream().flatMap(List::stream);
   }
 
-  /** A run's message quotes its diagnoses, and may have been cut within one of them. */
+  private static String remark(RunView run, String result, Locale language) {
+    Optional<Text> remark = run.finding().flatMap(RunFinding::remark);
+    if (remark.isPresent() && tellsResult(run)) {
+      // The sentence about failed reads ends with a colon if nothing follows it.
+      return remark.get().in(language).strip().replaceFirst(":$", "");
+    }
+    return without(result, all(run, RunFinding::texts).toList());
+  }
+
+  /**
+   * A {@code finish} without the key {@code finding}, as in the runs of earlier releases, quotes
+   * its diagnoses in its message, which may have been cut within one of them.
+   */
   private static String without(String message, List<FindingText> quoted) {
     String rest = message;
     for (String paragraph :
@@ -147,7 +159,7 @@ public record FindingCard(
    */
   private static List<String> commands(RunFinding.FoundFault cause) {
     if (!cause.object().contains("/")
-        || cause.kind().equals("aws")
+        || cause.kind().matches("aws.*|runbook:.*")
         || !Stream.of(cause.namespace(), cause.object(), cause.pod(), cause.container())
             .allMatch(it -> it.isEmpty() || PLAIN.matcher(it).matches())) {
       return List.of();

@@ -133,7 +133,7 @@ class FinishedDiagnosisTest {
             List.of(),
             List.of(),
             List.of(),
-            List.of("events"),
+            List.of(new FindingText("events", "")),
             Optional.empty());
     SortedMap<String, Object> json =
         Json.tree(diagnosis(RunState.DONE, Map.of("finding", finding, "fix", "Roll back api")));

@@ -10,6 +10,7 @@ import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.ContainFirst;
 import dev.tasuki.runs.signed.FixOrigin;
@@ -128,7 +129,11 @@ public final class FixStarts {
     String finding =
         FindingCard.of(found, configuration.language()).map(FindingCard::cause).orElse("");
     FixOrigin origin =
-        new FixOrigin(found.id(), Bounded.line(finding, LONGEST_FINDING), allowed.requester());
+        new FixOrigin(
+            found.id(),
+            Bounded.line(finding, LONGEST_FINDING),
+            allowed.requester(),
+            found.finding().flatMap(RunFinding::forItsFix));
     return new RunStart(
         allowed.runbook(),
         allowed.target(),

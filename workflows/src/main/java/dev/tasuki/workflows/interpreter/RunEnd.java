@@ -69,6 +69,7 @@ final class RunEnd {
               : Text.of("left-as.2", message, left);
     }
     run.memory.end(ending.outcome(), withAdvice(Run.cut(message, 1000)));
+    run.memory.remark.ifPresent(remark -> keepRemark(ending, remark));
     run.memory.ended = Optional.of(run.now);
     locks.freeAll();
     run.orders.add(
@@ -77,6 +78,17 @@ final class RunEnd {
             run.memory.message(),
             StepBindings.byName(run.memory.outputs.orElse(null)),
             unwinder.left()));
+  }
+
+  /**
+   * What the run adds to the message of its {@code finish}, such as the reads that failed, belongs
+   * to the remark.
+   */
+  private void keepRemark(RunMemory.Ending ending, Text remark) {
+    Text whole =
+        run.ends.result(
+            new RunMemory.Ending(ending.outcome(), remark, ending.undo(), ending.leave()));
+    run.memory.finding = run.memory.finding.map(it -> it.remarking(Run.cut(whole, 1000)));
   }
 
   /** The result, followed by the advice of the changes that stay. */

@@ -63,6 +63,13 @@ public final class SampleRunbooks {
     return new PinnedRunbook(of(steps).definition(), all);
   }
 
+  /** A runbook whose catalogue has a diagnosis too. */
+  static PinnedRunbook withDiagnosis(Step... steps) {
+    SortedMap<String, ActionFacts> all = catalogue();
+    put(all, facts("aws.rds.diagnose", Risk.READ, Repeat.SAFE, new Inverse.NotNeeded("it reads")));
+    return new PinnedRunbook(of(steps).definition(), all);
+  }
+
   private static SortedMap<String, ActionFacts> catalogue() {
     SortedMap<String, ActionFacts> all = new TreeMap<>();
     SortedMap<String, String> sameNode = new TreeMap<>();
@@ -221,6 +228,7 @@ public final class SampleRunbooks {
         Optional.empty(),
         new TreeMap<>(),
         Optional.of(new Template(verified)),
+        Optional.empty(),
         Optional.empty());
   }
 }

@@ -12,10 +12,12 @@ import dev.tasuki.protocol.lock.LockUpdate;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.runbook.testing.Reply;
 import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.signed.AnswerRecord;
 import dev.tasuki.runs.signed.CommandRecord;
 import dev.tasuki.runs.signed.DecisionRecord;
+import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.SwitchRecord;
@@ -104,6 +106,16 @@ final class World extends Seen<World> {
         new TreeMap<>(),
         Optional.empty(),
         Optional.of(occasion));
+  }
+
+  /** The run of the fix of a diagnosis. */
+  static World fixing(FixOrigin origin, Step... steps) {
+    return new World(
+        SampleRunbooks.of(steps),
+        Mode.EXECUTE,
+        new TreeMap<>(),
+        Optional.empty(),
+        Optional.of(new Occasion("", false).fixing(origin)));
   }
 
   static World of(Step... steps) {

@@ -85,21 +85,37 @@ record BalancerTraffic(String balancer, RecentMetrics metrics, boolean complete)
         found.add(
             group.found(
                 Kind.TARGET_ERRORS,
-                Text.of("aws-causes.target-errors", group.name(), errors, requests)));
+                Text.of("aws-causes.target-errors", group.name(), errors, requests),
+                Text.of("aws-causes.target-errors.advice")));
       }
     }
     if (all(OWN_ERRORS) * 100.0 > all(REQUESTS) * normal) {
-      int code = CODES.stream().max(Comparator.comparingLong(this::own)).orElseThrow();
-      Text text =
-          switch (own(code) == 0 ? 0 : code) {
-            case 502 -> Text.of("aws-causes.502", own(code));
-            case 503 -> Text.of("aws-causes.503", own(code));
-            case 504 -> Text.of("aws-causes.504", own(code));
-            default -> Text.of("aws-causes.5xx", all(OWN_ERRORS));
-          };
-      found.add(new Found(Kind.BALANCER_ERRORS, Optional.empty(), text));
+      found.add(ownErrors());
     }
     return found;
+  }
+
+  private Found ownErrors() {
+    int code = CODES.stream().max(Comparator.comparingLong(this::own)).orElseThrow();
+    return switch (own(code) == 0 ? 0 : code) {
+      case 502 -> ownErrors(Text.of("aws-causes.502", own(code)), Text.of("aws-causes.502.advice"));
+      case 503 -> ownErrors(Text.of("aws-causes.503", own(code)), Text.EMPTY);
+      case 504 -> ownErrors(Text.of("aws-causes.504", own(code)), Text.of("aws-causes.504.advice"));
+      default ->
+          ownErrors(Text.of("aws-causes.5xx", all(OWN_ERRORS)), Text.of("aws-causes.5xx.advice"));
+    };
+  }
+
+  private static Found ownErrors(Text seen, Text advice) {
+    return new Found(Kind.BALANCER_ERRORS, Optional.empty(), seen, advice);
+  }
+
+  /** Empty unless more requests fail than is normal. */
+  Text harm(String name, double normal) {
+    long failed = all(TARGET_ERRORS) + all(OWN_ERRORS);
+    return failed * 100.0 > all(REQUESTS) * normal
+        ? Text.of("aws-causes.harm", failed, name)
+        : Text.EMPTY;
   }
 
   Text summary() {

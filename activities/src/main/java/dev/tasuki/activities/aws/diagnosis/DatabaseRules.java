@@ -18,7 +18,31 @@ import java.util.stream.Stream;
 /** Judges the state and the metrics of a DB instance. A metric without data proves nothing. */
 final class DatabaseRules {
   /** A cause in one instance. */
-  record Found(Kind kind, DatabaseInstance db, Text text) {}
+  record Found(Kind kind, DatabaseInstance db, List<Text> seen, Text advice) {
+    Text text() {
+      return Text.join(
+          " ",
+          Stream.concat(seen.stream(), Stream.of(advice)).filter(part -> !part.isEmpty()).toList());
+    }
+
+    Text summary() {
+      String name = db.name();
+      return switch (kind) {
+        case UNAVAILABLE -> Text.of("aws-causes.is.unavailable", name);
+        case STORAGE -> Text.of("aws-causes.is.storage", name);
+        case LOCAL_STORAGE -> Text.of("aws-causes.is.local-storage", name);
+        case TRANSACTION_IDS -> Text.of("aws-causes.is.transaction-ids", name);
+        case REPLICATION_STOPPED -> Text.of("aws-causes.is.replication-stopped", name);
+        case LOCKS -> Text.of("aws-causes.is.locks", name);
+        case CONNECTIONS -> Text.of("aws-causes.is.connections", name);
+        case CPU -> Text.of("aws-causes.is.cpu", name);
+        case MEMORY -> Text.of("aws-causes.is.memory", name);
+        case IO -> Text.of("aws-causes.is.io", name);
+        case REPLICA_LAG -> Text.of("aws-causes.is.replica-lag", name);
+        case LONG_TRANSACTION -> Text.of("aws-causes.is.long-transaction", name);
+      };
+    }
+  }
 
   private interface Limit {
     boolean holds(double now, Optional<Double> before);
@@ -79,33 +103,35 @@ final class DatabaseRules {
   }
 
   static List<Found> of(DatabaseInstance db, DiagnoseDatabase.Input asked) {
-    Map<Kind, Text> found = new TreeMap<>();
+    Map<Kind, Found> found = new TreeMap<>();
     if (db.status()
         .matches("failed|stopp.*|inaccessible-.*|incompatible-.*|insufficient-capacity")) {
-      found.put(Kind.UNAVAILABLE, Text.of("aws-causes.unavailable", db.name(), db.status()));
+      found.put(
+          Kind.UNAVAILABLE,
+          found(Kind.UNAVAILABLE, db, Text.of("aws-causes.unavailable", db.name(), db.status())));
     }
     DatabaseStorage storage = new DatabaseStorage(db, asked);
     if (storage.isShort()) {
-      found.put(Kind.STORAGE, storage.finding());
+      found.put(Kind.STORAGE, new Found(Kind.STORAGE, db, storage.seen(), storage.advice()));
     }
     for (AwsAnswer state : db.described().items("statusInfos")) {
       if (!state.bool("normal")) {
         String said = ShortText.of(Masks.over(state.text("message")), 200);
         Text text = Text.of("aws-causes.replication", db.name(), state.text("status"), said);
-        found.put(
-            Kind.REPLICATION_STOPPED, Text.join(" ", text, advice(Kind.REPLICATION_STOPPED, db)));
+        found.put(Kind.REPLICATION_STOPPED, found(Kind.REPLICATION_STOPPED, db, text));
       }
     }
     for (Signal signal : SIGNALS) {
       Optional<Double> before = db.before(signal.metric(), EARLIER);
       if (db.now(signal.metric()).filter(now -> signal.limit().holds(now, before)).isPresent()) {
-        found.putIfAbsent(
-            signal.kind(), Text.join(" ", reading(db, signal.metric()), advice(signal.kind(), db)));
+        found.putIfAbsent(signal.kind(), found(signal.kind(), db, reading(db, signal.metric())));
       }
     }
-    return found.entrySet().stream()
-        .map(one -> new Found(one.getKey(), db, one.getValue()))
-        .toList();
+    return List.copyOf(found.values());
+  }
+
+  private static Found found(Kind kind, DatabaseInstance db, Text seen) {
+    return new Found(kind, db, List.of(seen), advice(kind, db));
   }
 
   /**
@@ -151,7 +177,8 @@ final class DatabaseRules {
     Text running =
         db.advice(Text.of("aws-causes.running-postgresql"), Text.of("aws-causes.running-mysql"));
     return switch (kind) {
-      case UNAVAILABLE, STORAGE -> Text.EMPTY;
+      case UNAVAILABLE -> Text.of("aws-causes.unavailable.advice");
+      case STORAGE -> Text.EMPTY;
       case LOCAL_STORAGE -> Text.of("aws-causes.local-storage", size, running);
       case TRANSACTION_IDS -> Text.of("aws-causes.transaction-ids");
       case REPLICATION_STOPPED ->

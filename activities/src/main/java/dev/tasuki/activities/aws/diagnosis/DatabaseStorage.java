@@ -47,7 +47,7 @@ record DatabaseStorage(DatabaseInstance db, DiagnoseDatabase.Input asked) {
     return db.status().equals("storage-full") || free().filter(free -> free < least).isPresent();
   }
 
-  Text finding() {
+  List<Text> seen() {
     List<Text> parts = new ArrayList<>();
     parts.add(
         free()
@@ -81,8 +81,11 @@ record DatabaseStorage(DatabaseInstance db, DiagnoseDatabase.Input asked) {
                     .stream())
         .findFirst()
         .ifPresent(parts::add);
-    obstacle().ifPresentOrElse(parts::add, () -> parts.addAll(caveats()));
-    return Text.join(" ", parts);
+    return parts;
+  }
+
+  Text advice() {
+    return obstacle().orElseGet(() -> Text.join(" ", caveats()));
   }
 
   private List<Text> caveats() {

@@ -8,6 +8,8 @@ import dev.tasuki.activities.aws.diagnosis.DatabaseRules.Found;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.answer.Masks;
+import dev.tasuki.catalogue.aws.AwsFinding;
+import dev.tasuki.catalogue.aws.DiagnoseDatabase;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase.Input;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase.Kind;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase.Output;
@@ -71,29 +73,43 @@ public record DiagnoseDatabaseHandler(AwsCalls aws, InstantSource clock)
     if (db.now("CPUUtilization").isEmpty() && !input.metric().equals("CPUUtilization")) {
       parts.add(Text.of("aws-causes.no-data", "CPUUtilization", db.name()));
     }
+    List<Text> unchecked = List.copyOf(parts);
     if (found.isEmpty()) {
       parts.add(Text.of("aws-causes.no-cause", input.database(), db.status()));
     }
     // Readers often share a cause, which is told once.
-    causes.stream()
-        .limit(LISTED)
-        .forEach(
-            kind ->
-                parts.add(
-                    found.stream()
-                        .filter(one -> one.kind() == kind)
-                        .findFirst()
-                        .orElseThrow()
-                        .text()));
+    List<Found> told =
+        causes.stream()
+            .limit(LISTED)
+            .map(kind -> found.stream().filter(one -> one.kind() == kind).findFirst().orElseThrow())
+            .toList();
+    told.forEach(one -> parts.add(one.text()));
     DatabaseInstance alarmed =
         all.stream().filter(one -> one.now(input.metric()).isPresent()).findFirst().orElse(db);
-    parts.addAll(List.of(DatabaseRules.unconfirmed(alarmed, input.metric(), causes), load, events));
+    List<Text> leads =
+        List.of(DatabaseRules.unconfirmed(alarmed, input.metric(), causes), load, events);
+    parts.addAll(leads);
     return new Output(
         causes,
         Bilingual.of(Text.join(" ", parts.stream().filter(part -> !part.isEmpty()).toList())),
         db.name(),
         db.cluster(),
-        new DatabaseStorage(db, input).growth());
+        new DatabaseStorage(db, input).growth(),
+        AwsFinding.of(
+            Text.EMPTY,
+            told.stream().map(one -> cause(one, input)).toList(),
+            List.of(),
+            leads,
+            unchecked));
+  }
+
+  private static AwsFinding.Cause cause(Found found, Input input) {
+    AwsFinding.Cause cause =
+        AwsFinding.Cause.of(found.db().name(), found.summary(), found.seen(), found.advice());
+    DiagnoseDatabase.Growth growth = new DatabaseStorage(found.db(), input).growth();
+    return found.kind() == Kind.STORAGE && growth.possible()
+        ? cause.changing(growth.from() + " GiB", growth.to() + " GiB")
+        : cause;
   }
 
   /** The instance of that name, or else the members of the cluster, the writer first. */

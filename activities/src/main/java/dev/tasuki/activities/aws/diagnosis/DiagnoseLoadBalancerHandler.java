@@ -6,6 +6,7 @@ import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.aws.diagnosis.TargetGroup.Found;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.aws.AwsFinding;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer.Input;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer.Kind;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer.Output;
@@ -60,7 +61,12 @@ public record DiagnoseLoadBalancerHandler(AwsCalls aws, InstantSource clock)
               "aws-causes.balancer-state",
               balancer.text("state.code"),
               ShortText.of(balancer.text("state.reason"), 160));
-      found.add(new Found(Kind.UNAVAILABLE, Optional.empty(), text));
+      found.add(
+          new Found(
+              Kind.UNAVAILABLE,
+              Optional.empty(),
+              text,
+              Text.of("aws-causes.balancer-state.advice")));
     }
     boolean needed = groups.size() == 1 || traffic.map(one -> one.own(503) > 0).orElse(true);
     groups.forEach(group -> found.addAll(group.causes(needed)));
@@ -75,12 +81,29 @@ public record DiagnoseLoadBalancerHandler(AwsCalls aws, InstantSource clock)
               "aws-causes.balancer-no-cause", balancer.text("loadBalancerName"), groups.size()));
     }
     parts.addAll(found.stream().limit(LISTED).map(Found::text).toList());
-    parts.add(
+    Text pods =
         first
             .or(() -> groups.stream().filter(_ -> groups.size() == 1).findFirst())
             .map(TargetGroup::pods)
-            .orElse(Text.EMPTY));
-    traffic.ifPresent(one -> parts.add(one.summary()));
+            .orElse(Text.EMPTY);
+    Text counted = traffic.map(BalancerTraffic::summary).orElse(Text.EMPTY);
+    parts.addAll(List.of(pods, counted));
+    String name = balancer.text("loadBalancerName");
+    AwsFinding details =
+        AwsFinding.of(
+            traffic.map(one -> one.harm(name, input.normal())).orElse(Text.EMPTY),
+            found.stream()
+                .map(
+                    one ->
+                        AwsFinding.Cause.of(
+                            one.group().map(TargetGroup::name).orElse(name),
+                            one.seen(),
+                            List.of(counted, pods),
+                            one.advice()))
+                .toList(),
+            List.of(),
+            List.of(),
+            reads.gaps());
     double requests = traffic.map(one -> one.sum(BalancerTraffic.REQUESTS, groups)).orElse(0.0);
     return new Output(
         found.stream().map(Found::kind).distinct().toList(),
@@ -94,7 +117,8 @@ public record DiagnoseLoadBalancerHandler(AwsCalls aws, InstantSource clock)
                         * traffic.orElseThrow().sum(BalancerTraffic.TARGET_ERRORS, groups)
                         / requests)
                 / 10.0
-            : 0);
+            : 0,
+        details);
   }
 
   private List<TargetGroup> groups(

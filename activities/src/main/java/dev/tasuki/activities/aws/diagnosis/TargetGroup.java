@@ -23,7 +23,11 @@ import java.util.stream.Collectors;
 record TargetGroup(
     AwsAnswer described, List<AwsAnswer> targets, Optional<Map<String, String>> tags) {
   /** A cause, in a target group or in the load balancer itself. */
-  record Found(Kind kind, Optional<TargetGroup> group, Text text) {}
+  record Found(Kind kind, Optional<TargetGroup> group, Text seen, Text advice) {
+    Text text() {
+      return advice.isEmpty() ? seen : Text.join(" ", seen, advice);
+    }
+  }
 
   private static final int MOST_OUTLIERS = 10;
 
@@ -42,8 +46,8 @@ record TargetGroup(
     return targets.stream().filter(one -> one.text("targetHealth.state").matches(states)).toList();
   }
 
-  Found found(Kind kind, Text text) {
-    return new Found(kind, Optional.of(this), text);
+  Found found(Kind kind, Text seen, Text advice) {
+    return new Found(kind, Optional.of(this), seen, advice);
   }
 
   /**
@@ -58,7 +62,8 @@ record TargetGroup(
           found(
               Kind.NO_TARGETS,
               Text.of(
-                  "aws-causes.no-targets", name(), in("initial").size(), in(".*draining").size())));
+                  "aws-causes.no-targets", name(), in("initial").size(), in(".*draining").size()),
+              Text.of("aws-causes.no-targets.advice")));
     }
     List<AwsAnswer> failing = in("unhealthy|unused");
     List<String> zones = zones(failing);
@@ -69,7 +74,11 @@ record TargetGroup(
         && in("unused").isEmpty()
         && !in("healthy").isEmpty()
         && !zones(in("healthy")).contains(zones.getFirst())) {
-      found.add(found(Kind.ZONE, Text.of("aws-causes.zone", name(), zones.getFirst())));
+      found.add(
+          found(
+              Kind.ZONE,
+              Text.of("aws-causes.zone", name(), zones.getFirst()),
+              Text.of("aws-causes.zone.advice")));
     }
     failing.stream()
         .collect(
@@ -80,7 +89,8 @@ record TargetGroup(
       found.add(
           found(
               Kind.OUTLIERS,
-              Text.of("aws-causes.outliers", names(anomalous()), name(), in("healthy").size())));
+              Text.of("aws-causes.outliers", names(anomalous()), name(), in("healthy").size()),
+              Text.EMPTY));
     }
     return found;
   }
@@ -101,25 +111,24 @@ record TargetGroup(
       case "Target.Timeout" ->
           found(
               Kind.HEALTH_CHECK_TIMEOUT,
+              seen,
               Text.of(
-                  "aws-causes.check-timeout",
-                  seen,
-                  port,
-                  described.number("healthCheckTimeoutSeconds")));
+                  "aws-causes.check-timeout", port, described.number("healthCheckTimeoutSeconds")));
       case "Target.ResponseCodeMismatch" ->
           found(
               Kind.HEALTH_CHECK_STATUS,
+              seen,
               Text.of(
                   "aws-causes.check-status",
-                  seen,
                   path,
                   described.text("matcher.httpCode") + described.text("matcher.grpcCode")));
       case "Target.NotInUse", "Target.InvalidState", "Target.IpUnusable" ->
-          found(Kind.TARGETS_UNUSED, Text.of("aws-causes.unused", seen));
+          found(Kind.TARGETS_UNUSED, seen, Text.of("aws-causes.unused"));
       default ->
           found(
               Kind.HEALTH_CHECK_FAILS,
-              Text.of("aws-causes.check-fails", seen, described.text("healthCheckProtocol"), port));
+              seen,
+              Text.of("aws-causes.check-fails", described.text("healthCheckProtocol"), port));
     };
   }
 

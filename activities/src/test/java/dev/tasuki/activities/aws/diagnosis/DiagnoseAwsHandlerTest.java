@@ -6,8 +6,10 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activities.aws.QueuedAws;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
+import dev.tasuki.catalogue.aws.AwsFinding;
 import dev.tasuki.catalogue.aws.DiagnoseAws;
 import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -67,6 +69,22 @@ class DiagnoseAwsHandlerTest {
     DiagnoseAws.Output found = read(database("orders", "refused"), database("reports", ""));
     assertThat(found.causes()).containsExactly("orders");
     assertThat(found.complete()).isTrue();
+    assertThat(found.details().causes())
+        .singleElement()
+        .satisfies(
+            cause -> {
+              assertThat(cause.object()).isEqualTo("orders");
+              assertThat(cause.summary().en()).startsWith("taro called RebootDBInstance on orders");
+              assertThat(cause.evidence())
+                  .extracting(Bilingual::en)
+                  .containsExactly("An error of Deployment/api points at orders: \"refused\".");
+            });
+    assertThat(found.details().changes())
+        .extracting(AwsFinding.Change::field)
+        .containsExactly("ModifyDBInstance", "RebootDBInstance");
+    assertThat(found.details().leads())
+        .singleElement()
+        .satisfies(lead -> assertThat(lead.en()).contains("reports"));
     assertThat(found.finding().en())
         .containsSubsequence("taro called RebootDBInstance on orders", "by time only", "reports")
         .doesNotContain("AddTags", "DeleteDB", "StopDB");
@@ -100,6 +118,9 @@ class DiagnoseAwsHandlerTest {
     assertThat(found.finding().en())
         .contains("AWS Health could not be checked", "CloudTrail could not be checked")
         .doesNotContain("no recent change", "no open issue");
+    assertThat(found.details().unchecked())
+        .extracting(Bilingual::en)
+        .contains("CloudTrail could not be checked (AccessDeniedException).");
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Cover;
+import dev.tasuki.runbook.definition.FinishFinding;
 import dev.tasuki.runbook.definition.FormField;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
@@ -15,6 +16,7 @@ import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Listing;
 import dev.tasuki.values.yaml.YamlNode.Mapping;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
+import java.util.List;
 import java.util.Optional;
 
 /** Every expression compiles, names what is there, and has the type that its key takes. */
@@ -57,10 +59,13 @@ public final class ExpressionsFit implements Rule {
           part.condition(scope, "assert");
           part.text(scope, "message");
         }
-        case Step.Finish _ -> {
+        case Step.Finish finish -> {
           part.text(scope, "finish", "message");
           part.text(scope, "finish", "next");
           part.text(scope, "finish", "fix");
+          if (finish.finding().orElse(null) instanceof FinishFinding.Stated stated) {
+            finding(part, stated, scope);
+          }
           subject
               .sources()
               .scalar(node.step(), "finish", "verified")
@@ -68,6 +73,15 @@ public final class ExpressionsFit implements Rule {
         }
         case Step.Block block -> outputs(block);
         case Step.Group _, Step.Parallel _, Step.Wait _ -> {}
+      }
+    }
+
+    private void finding(Part part, FinishFinding.Stated stated, Scope scope) {
+      for (String key : List.of("object", "harm", "cause", "advice", "before", "after")) {
+        part.text(scope, "finish", "finding", key);
+      }
+      for (int i = 0; i < stated.evidence().size(); i++) {
+        part.text(scope, "finish", "finding", "evidence", Integer.toString(i));
       }
     }
 

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.parse.step;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.runbook.definition.FinishFinding;
 import dev.tasuki.runbook.definition.FinishOutcome;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
@@ -10,6 +11,7 @@ import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.NameRules;
 import dev.tasuki.runbook.parse.ValueParser;
 import dev.tasuki.values.yaml.MappingReader;
+import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Entry;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.List;
@@ -58,7 +60,11 @@ public final class FlowParser {
   private Optional<Step> finishing(Step.Head head, MappingReader reader) {
     Optional<FinishOutcome> outcome =
         reader.require("outcome").flatMap(v -> reader.word("outcome", Keywords.OUTCOMES));
-    Optional<String> message = reader.requireText("message");
+    Optional<FinishFinding> finding = finding(reader);
+    Optional<String> message =
+        finding.orElse(null) instanceof FinishFinding.OfDiagnoses
+            ? reader.text("message")
+            : reader.requireText("message");
     Optional<Scalar> next = reader.scalar("next");
     SortedMap<String, Object> with = ValueParser.inputs(reader);
     Optional<Template> verified = reader.text("verified").map(Template::new);
@@ -96,6 +102,30 @@ public final class FlowParser {
                 next.map(Scalar::text).map(Template::new),
                 with,
                 verified,
-                fix));
+                fix,
+                finding));
+  }
+
+  private static Optional<FinishFinding> finding(MappingReader finish) {
+    if (finish.find("finding").filter(YamlNode.Mapping.class::isInstance).isPresent()) {
+      return finish.mapping("finding").map(FlowParser::stated);
+    }
+    return finish.bool("finding").orElse(false)
+        ? Optional.of(new FinishFinding.OfDiagnoses("en"))
+        : Optional.empty();
+  }
+
+  private static FinishFinding stated(MappingReader reader) {
+    FinishFinding stated =
+        new FinishFinding.Stated(
+            new Template(reader.requireText("object").orElse("")),
+            reader.text("harm").map(Template::new),
+            new Template(reader.requireText("cause").orElse("")),
+            reader.texts("evidence").stream().map(line -> new Template(line.text())).toList(),
+            reader.text("advice").map(Template::new),
+            reader.text("before").map(Template::new),
+            reader.text("after").map(Template::new));
+    reader.done();
+    return stated;
   }
 }

@@ -2,6 +2,8 @@ package dev.tasuki.workflows.interpreter.attempts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.aws.DiagnoseAws;
+import dev.tasuki.catalogue.aws.DiagnoseDatabase;
+import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
 import dev.tasuki.catalogue.kubernetes.diagnosis.MeasureRecovery;
 import dev.tasuki.runs.finding.FindingText;
@@ -24,6 +26,11 @@ final class KeptFindings {
   private static final FindingText NOTHING = new FindingText("", "");
   private static final int LONGEST_VALUE = 200;
   private static final int MOST_CHANGES = 8;
+  private static final List<String> OF_AWS =
+      List.of(
+          DiagnoseAws.CONTRACT.name(),
+          DiagnoseDatabase.CONTRACT.name(),
+          DiagnoseLoadBalancer.CONTRACT.name());
 
   private KeptFindings() {}
 
@@ -45,15 +52,13 @@ final class KeptFindings {
       Instant now,
       boolean changed) {
     if (action.equals(MeasureRecovery.CONTRACT.name())) {
-      return Optional.of(
-          kept.orElseGet(() -> plain(now, List.of(), List.of(), List.of()))
-              .with(recovery(tree(output))));
+      return Optional.of(kept.orElseGet(() -> empty(now)).with(recovery(tree(output))));
     }
     if (changed) {
       return kept;
     }
-    if (action.equals(DiagnoseAws.CONTRACT.name())) {
-      RunFinding ofAws = ofAws(tree(output), now);
+    if (OF_AWS.contains(action)) {
+      RunFinding ofAws = ofAws(action, tree(output), now);
       return Optional.of(kept.map(earlier -> earlier.and(ofAws)).orElse(ofAws));
     }
     if (!action.equals(Diagnose.CONTRACT.name())) {
@@ -81,42 +86,54 @@ final class KeptFindings {
             .map(one -> text(one.path("summary")))
             .toList(),
         Stream.concat(each(answer, "unread"), each(answer, "unchecked"))
-            .map(one -> one.path("what").asText())
+            .map(one -> new FindingText(one.path("what").asText(), ""))
             .toList(),
         Optional.empty());
   }
 
-  private static RunFinding ofAws(JsonNode answer, Instant now) {
-    FindingText said = text(answer.path("finding"));
-    String resources =
-        each(answer, "causes").map(JsonNode::asText).collect(Collectors.joining(", "));
-    return resources.isEmpty()
-        ? plain(now, List.of(said), List.of(), List.of(said))
-        : plain(
-            now,
-            List.of(said),
-            List.of(
-                new RunFinding.FoundFault(
-                    "aws", "", resources, "", "", said, List.of(), NOTHING, "", "")),
-            List.of());
-  }
-
-  private static RunFinding plain(
-      Instant now,
-      List<FindingText> texts,
-      List<RunFinding.FoundFault> causes,
-      List<FindingText> leads) {
+  /** An earlier release has answered with the paragraph alone, which is then kept as a lead. */
+  private static RunFinding ofAws(String action, JsonNode answer, Instant now) {
+    JsonNode details = answer.path("details");
+    List<FindingText> said = List.of(text(answer.path("finding")));
     return new RunFinding(
         now,
-        texts,
+        said,
+        Optional.of(text(details.path("harm"))).filter(harm -> !harm.equals(NOTHING)),
+        each(details, "causes").map(cause -> awsCause(action, cause)).toList(),
+        List.of(),
+        each(details, "changes").limit(MOST_CHANGES).map(KeptFindings::change).toList(),
+        List.of(),
+        details.isMissingNode() ? said : each(details, "leads").map(KeptFindings::text).toList(),
+        each(details, "unchecked").map(KeptFindings::text).toList(),
+        Optional.empty());
+  }
+
+  private static RunFinding empty(Instant now) {
+    return new RunFinding(
+        now,
+        List.of(),
         Optional.empty(),
-        causes,
         List.of(),
         List.of(),
         List.of(),
-        leads,
+        List.of(),
+        List.of(),
         List.of(),
         Optional.empty());
+  }
+
+  private static RunFinding.FoundFault awsCause(String action, JsonNode cause) {
+    return new RunFinding.FoundFault(
+        action,
+        "",
+        cause.path("object").asText(),
+        "",
+        "",
+        text(cause.path("summary")),
+        each(cause, "evidence").map(KeptFindings::text).toList(),
+        text(cause.path("advice")),
+        cause.path("before").asText(),
+        cause.path("after").asText());
   }
 
   private static RunFinding.FoundFault cause(JsonNode cause) {

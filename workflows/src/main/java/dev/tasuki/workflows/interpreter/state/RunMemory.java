@@ -58,6 +58,9 @@ public final class RunMemory {
   /** The title of the fix that the {@code finish} has named. */
   public Optional<String> fix = Optional.empty();
 
+  /** What the {@code finish} that has ended the run with a finding says beyond it. */
+  public Optional<Text> remark = Optional.empty();
+
   /** What its diagnosis has found. It is only shown. */
   public Optional<RunFinding> finding = Optional.empty();
 

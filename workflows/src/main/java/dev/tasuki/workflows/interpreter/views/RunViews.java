@@ -4,6 +4,7 @@ import dev.tasuki.protocol.pause.Standstill;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.AlertOrigin;
+import dev.tasuki.runs.signed.FixOrigin;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunState;
@@ -178,7 +179,7 @@ public final class RunViews {
         start.agent(),
         start.occasion().filter(Occasion::drill).isPresent(),
         run.memory.verified.filter(_ -> state == RunState.DONE),
-        run.memory.finding,
+        run.memory.finding.or(() -> start.origin().flatMap(FixOrigin::parts)),
         run.memory.fix,
         start.origin(),
         wrong,

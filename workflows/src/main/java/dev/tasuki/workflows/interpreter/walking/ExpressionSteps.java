@@ -66,7 +66,11 @@ final class ExpressionSteps {
 
   void finish(Node node, Step.Finish finish) {
     try {
-      Text message = Text.literal(Expressions.report(finish.message(), run.scope.of(node)));
+      String said = Expressions.report(finish.message(), run.scope.of(node));
+      Text message =
+          finish.finding().isPresent()
+              ? new FinishFindings(run).ending(node, finish.finding().get(), said)
+              : Text.literal(said);
       Optional<Boolean> verified = verified(node, finish);
       if (verified.equals(Optional.of(false))) {
         message = Text.of("run.unverified", message);

@@ -60,13 +60,31 @@ class KeptFindingsTest {
         after(
                 blaming(Optional.empty(), "Deployment/api", false),
                 "aws.diagnose",
-                "{'causes': ['orders'], 'finding': {'en': 'It was rebooted.'}}",
+"""
+{'details': {'causes': [{'object': 'orders'}], 'unchecked': [{'en': 'Routes.'}],
+ 'changes': [{'at': '2026-11-22T08:00:00Z', 'by': 'taro', 'field': 'RebootDBInstance'}]}}
+""",
                 false)
             .orElseThrow();
 
     assertThat(found.causes())
         .extracting(RunFinding.FoundFault::object)
         .containsExactly("Deployment/api", "orders");
+    assertThat(found.changes()).extracting(RunFinding.RecentChange::by).containsExactly("taro");
+    assertThat(found.unchecked()).extracting(FindingText::en).containsExactly("Routes.");
+  }
+
+  @Test
+  void theParagraphOfAnEarlierReleaseAboutAwsIsALead() {
+    RunFinding found =
+        after(
+                blaming(Optional.empty(), "Deployment/api", false),
+                "aws.diagnose",
+                "{'causes': ['orders'], 'finding': {'en': 'It was rebooted.'}}",
+                false)
+            .orElseThrow();
+
+    assertThat(found.leads()).extracting(FindingText::en).contains("It was rebooted.");
   }
 
   @Test

@@ -1,0 +1,104 @@
+package dev.tasuki.catalogue.aws;
+
+import dev.tasuki.catalogue.Bounds;
+import dev.tasuki.catalogue.Describe;
+import dev.tasuki.catalogue.TypeName;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.List;
+
+/** What a diagnosis of AWS has found, in parts. */
+@TypeName("aws.Finding")
+public record AwsFinding(
+    @Describe(
+            value = "What users suffer; empty if nothing was measured.",
+            example = "{ en: 240 requests failed with 5xx. }")
+        Bilingual harm,
+    @Describe(value = "The likeliest first.", example = "[ { object: orders } ]") @Bounds(max = "3")
+        List<Cause> causes,
+    @Describe(
+            value = "The changes that CloudTrail lists, the latest first.",
+            example = "[ { object: orders, by: taro, field: RebootDBInstance } ]")
+        @Bounds(max = "5")
+        List<Change> changes,
+    @Describe(
+            value = "What was seen and is not blamed.",
+            example = "[ { en: AWS Health reports an issue in the region. } ]")
+        @Bounds(max = "4")
+        List<Bilingual> leads,
+    @Describe(
+            value = "What could not be checked, and why.",
+            example = "[ { en: CloudTrail gave no answer. } ]")
+        @Bounds(max = "6")
+        List<Bilingual> unchecked) {
+  public AwsFinding {
+    causes = causes.stream().limit(3).toList();
+    changes = changes.stream().limit(5).toList();
+    leads = leads.stream().limit(4).toList();
+    unchecked = unchecked.stream().limit(6).toList();
+  }
+
+  /** Empty texts are left out of the lists. */
+  public static AwsFinding of(
+      Text harm, List<Cause> causes, List<Change> changes, List<Text> leads, List<Text> unchecked) {
+    return new AwsFinding(Bilingual.of(harm), causes, changes, lines(leads), lines(unchecked));
+  }
+
+  private static List<Bilingual> lines(List<Text> texts) {
+    return texts.stream().filter(text -> !text.isEmpty()).map(Bilingual::of).distinct().toList();
+  }
+
+  /** One cause. */
+  @TypeName("aws.Finding.Cause")
+  public record Cause(
+      @Describe(value = "The resource at fault.", example = "orders") @Bounds(max = "255")
+          String object,
+      @Describe(
+              value = "One sentence.",
+              example = "{ en: The database orders is running out of storage. }")
+          Bilingual summary,
+      @Describe(
+              value = "What shows it.",
+              example = "[ { en: orders has 3 of 100 GiB of storage free. } ]")
+          @Bounds(max = "4")
+          List<Bilingual> evidence,
+      @Describe(value = "What to check or do; may be empty.", example = "{ en: Stop bulk writes. }")
+          Bilingual advice,
+      @Describe(
+              value = "The present value of what a fix would change; empty for none.",
+              example = "100 GiB")
+          @Bounds(max = "64")
+          String before,
+      @Describe(value = "Its new value.", example = "125 GiB") @Bounds(max = "64") String after) {
+    public Cause {
+      evidence = evidence.stream().limit(4).toList();
+    }
+
+    public static Cause of(String object, Text summary, List<Text> evidence, Text advice) {
+      return new Cause(
+          ShortText.of(object, 255),
+          Bilingual.of(summary),
+          lines(evidence),
+          Bilingual.of(advice),
+          "",
+          "");
+    }
+
+    public Cause changing(String from, String to) {
+      return new Cause(object, summary, evidence, advice, from, to);
+    }
+  }
+
+  /** A call that has changed a resource. */
+  @TypeName("aws.Finding.Change")
+  public record Change(
+      @Describe(value = "When it was made.", example = "2026-11-22T08:00:00Z") Instant at,
+      @Describe(value = "The resource.", example = "orders") @Bounds(max = "255") String object,
+      @Describe(value = "Who made it; empty if CloudTrail does not say.", example = "taro")
+          @Bounds(max = "64")
+          String by,
+      @Describe(value = "The operation.", example = "RebootDBInstance") @Bounds(max = "64")
+          String field) {}
+}

@@ -1,0 +1,96 @@
+package dev.tasuki.workflows.interpreter.walking;
+
+import dev.tasuki.runbook.definition.FinishFinding;
+import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.expression.Bindings;
+import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.runs.finding.FindingText;
+import dev.tasuki.runs.finding.RunFinding;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.workflows.interpreter.context.Node;
+import dev.tasuki.workflows.interpreter.context.Run;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Ends a run with the finding that its {@code finish} names. */
+final class FinishFindings {
+  private static final int LONGEST_LINE = 400;
+  private static final int LONGEST_VALUE = 200;
+  private static final int MOST_EVIDENCE = 8;
+
+  private final Run run;
+
+  FinishFindings(Run run) {
+    this.run = run;
+  }
+
+  /** The message of the run, after the finding and the remark have been kept. */
+  Text ending(Node node, FinishFinding finding, String message) {
+    boolean counts = run.memory.ending.isEmpty();
+    return switch (finding) {
+      case FinishFinding.OfDiagnoses(String language) -> {
+        if (counts) {
+          run.memory.remark = Optional.of(Text.literal(message.strip()));
+        }
+        yield Text.literal(afterParagraphs(message, Locale.of(language)));
+      }
+      case FinishFinding.Stated stated -> {
+        if (counts) {
+          RunFinding found = stated(stated, run.scope.of(node));
+          run.memory.finding = Optional.of(run.memory.finding.map(found::and).orElse(found));
+          run.memory.remark = Optional.of(Text.EMPTY);
+        }
+        yield Text.literal(message);
+      }
+    };
+  }
+
+  private String afterParagraphs(String message, Locale language) {
+    Stream<String> paragraphs =
+        run.memory.finding.stream().flatMap(it -> it.texts().stream()).map(it -> it.in(language));
+    return Stream.concat(paragraphs, Stream.of(message.strip()))
+        .filter(it -> !it.isEmpty())
+        .collect(Collectors.joining(language.equals(Locale.JAPANESE) ? "" : " "));
+  }
+
+  private RunFinding stated(FinishFinding.Stated stated, Bindings bindings) {
+    Function<Template, FindingText> line =
+        template -> new FindingText(text(template, bindings, LONGEST_LINE), "");
+    Function<Template, String> value = template -> text(template, bindings, LONGEST_VALUE);
+    RunFinding.FoundFault cause =
+        new RunFinding.FoundFault(
+            "runbook:" + run.runbook.definition().id(),
+            "",
+            value.apply(stated.object()),
+            "",
+            "",
+            line.apply(stated.cause()),
+            stated.evidence().stream()
+                .map(line)
+                .filter(it -> !it.en().isEmpty())
+                .limit(MOST_EVIDENCE)
+                .toList(),
+            line.apply(stated.advice().orElseGet(() -> new Template(""))),
+            stated.before().map(value).orElse(""),
+            stated.after().map(value).orElse(""));
+    return new RunFinding(
+        run.now,
+        List.of(),
+        stated.harm().map(line).filter(it -> !it.en().isEmpty()),
+        List.of(cause),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        Optional.empty());
+  }
+
+  private static String text(Template template, Bindings bindings, int longest) {
+    return Text.literal(Expressions.report(template, bindings)).oneLine().cut(longest).english();
+  }
+}
