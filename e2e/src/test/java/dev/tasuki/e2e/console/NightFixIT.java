@@ -123,11 +123,6 @@ final class NightFixIT {
     assertThat(phone.holds("document.querySelector('#finding .cause')"))
         .as("the finding stands above the request")
         .isTrue();
-    // Only a dangerous change is confirmed with a third tap.
-    if (phone.holds("document.querySelector('#asked .badge.bad')")) {
-      phone.page().evaluate("document.querySelector('[data-order=approve] summary').click()");
-      look(scenario + "-confirmation");
-    }
     assertThat(
             phone.holds(
                 "document.querySelector('%s').getBoundingClientRect().bottom + scrollY < document.querySelector('.side nav').getBoundingClientRect().top"

@@ -1,6 +1,7 @@
 package dev.tasuki.runs.view;
 
 import dev.tasuki.record.Mode;
+import dev.tasuki.runs.view.asked.ChangeWords;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.function.UnaryOperator;
  */
 public record FixOffer(
     int number, String runbook, SortedMap<String, Object> parameters, Optional<String> title) {
+  private static final List<String> MILD = List.of("temporary", "reversible", "disruptive");
+
   public FixOffer {
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
   }
@@ -49,11 +52,18 @@ public record FixOffer(
 
   /**
    * Whether one click approves a request of this run: its approver has chosen the fix, or reads the
-   * finding above it.
+   * finding above it. What is dangerous and has no undo, or is irreversible, is confirmed again.
    */
   public static boolean isApprovedAtOnce(RunView run, RunView.Question question) {
-    return run.origin().isPresent()
-        && question.confirm().isEmpty()
-        && List.of("temporary", "reversible", "disruptive").contains(question.risk());
+    if (run.origin().isEmpty() || !question.confirm().isEmpty()) {
+      return false;
+    }
+    if (!question.risk().equals("dangerous")) {
+      return MILD.contains(question.risk());
+    }
+    List<RunView.PlannedStep> dangerous =
+        question.steps().stream().filter(step -> step.risk().equals("dangerous")).toList();
+    return !dangerous.isEmpty()
+        && dangerous.stream().allMatch(step -> ChangeWords.canBeUndone(step.undoText()));
   }
 }
