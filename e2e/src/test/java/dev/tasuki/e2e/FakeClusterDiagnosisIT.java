@@ -20,7 +20,7 @@ final class FakeClusterDiagnosisIT {
   @TempDir private Path folder;
 
   @Test
-  void aHealthyClusterHasNoCauseAndNothingUnread() throws IOException {
+  void aHealthyClusterHasNoCauseUntilItsNodeFailsAndNothingIsUnread() throws IOException {
     try (FakeKubernetes cluster = FakeKubernetes.start(0)) {
       cluster.addNode(Manifests.node("n1", "ap-northeast-1a", "i-1"));
       cluster.addReplicaSet(Manifests.replicaSet("shop", "web", 2));
@@ -47,6 +47,12 @@ final class FakeClusterDiagnosisIT {
       assertThat(healthy.path("causes")).as(healthy.toString()).isEmpty();
       assertThat(healthy.path("unread")).isEmpty();
       assertThat(healthy.at("/finding/en").asText()).doesNotContainIgnoringCase("could not");
+
+      cluster.failNodeAndItsPods("n1");
+      JsonNode broken = json(Cli.run(diagnose));
+      assertThat(broken.at("/causes/0/kind").asText()).as(broken.toString()).isEqualTo("node-down");
+      assertThat(broken.at("/causes/0/object").asText()).isEqualTo("Node/n1");
+      assertThat(broken.path("unread")).isEmpty();
     }
   }
 

@@ -74,7 +74,7 @@ final class UpIT {
       Visitor visitor = new Visitor(link);
       assertThat(visitor.follow(visitor.post(link, "")).text()).contains("Inbox", "hanako");
 
-      assertThat(tasuki("up", "scenario", "node")).contains("tasuki show node-replace:prod-a:");
+      aFailedNodeIsFoundFromItsWorkload();
       assertThat(Cli.run(List.of("up", "scenario", "crashloop"), exported).text())
           .contains("tasuki up --kubernetes real");
       tasuki("drill", "start", Files.writeString(folder.resolve("drill.yaml"), DRILL).toString());
@@ -86,6 +86,18 @@ final class UpIT {
       parts.forEach(ProcessHandle::destroyForcibly);
       parts.forEach(part -> part.onExit().join());
     }
+  }
+
+  private void aFailedNodeIsFoundFromItsWorkload() {
+    String run = found("tasuki show (\\S+)", tasuki("up", "scenario", "node"));
+    assertThat(Await.until(PATIENCE, () -> tasuki("failures").contains("tasuki fix "))).isTrue();
+    assertThat(tasuki("show", run))
+        .contains("Node/ip-10-0-1-", "StatefulSet/orders has 1 of 2 pods available")
+        .doesNotContainIgnoringCase("could not");
+    List<String> ofCluster =
+        List.of("start", "cluster-diagnose", "--target", "prod-a", "--mode", "diagnose", "--watch");
+    assertThat(Cli.run(ofCluster, exported).text())
+        .contains("kubectl describe Node/ip-10-0-1-", "Replace the node ip-10-0-1-");
   }
 
   private void writeAndTest(Path runbooks) throws IOException {

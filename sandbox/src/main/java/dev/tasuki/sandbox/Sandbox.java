@@ -234,6 +234,11 @@ public final class Sandbox implements AutoCloseable {
     return node;
   }
 
+  /** A node that the StatefulSet orders of the cluster's shop needs. */
+  public String nodeOfOrders() {
+    return cluster.nodeOfOrders();
+  }
+
   /** From now on the budget of the cluster's shop forbids every eviction. */
   public void blockEvictions() {
     cluster.blockEvictions();
@@ -268,6 +273,11 @@ public final class Sandbox implements AutoCloseable {
   /** Edits {@code tasuki.yml}, for the applications that start after it. */
   public void configure(UnaryOperator<String> edit) throws IOException {
     Files.writeString(configuration(), edit.apply(Files.readString(configuration())));
+  }
+
+  /** The worker's kubeconfig, whose current context is the one that reads. */
+  public Path kubeconfig() {
+    return folder.secretFile("kubeconfig");
   }
 
   /** How a person reaches the cluster with kubectl; absent where it is a fake. */

@@ -83,6 +83,18 @@ final class SandboxCluster implements AutoCloseable {
         .orElseThrow();
   }
 
+  /**
+   * A node with a pod of orders, and with so few web pods that the budget lets it be drained while
+   * they are not Ready.
+   */
+  String nodeOfOrders() {
+    return kubernetes.pods().stream()
+        .filter(pod -> pod.at("/metadata/labels/app").asText().equals("orders"))
+        .map(pod -> pod.at("/spec/nodeName").asText())
+        .min(Comparator.comparingLong(this::webPodsOn))
+        .orElseThrow();
+  }
+
   private long webPodsOn(String node) {
     return kubernetes.pods().stream()
         .filter(pod -> pod.at("/metadata/labels/app").asText().equals("web"))

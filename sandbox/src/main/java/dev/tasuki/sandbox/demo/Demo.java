@@ -9,7 +9,6 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.RunView.Question;
 import dev.tasuki.sandbox.DemoPerson;
-import dev.tasuki.sandbox.SampleAlert;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.ShownLinks;
 import dev.tasuki.sandbox.StarterApi;
@@ -19,15 +18,13 @@ import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.sandbox.kubernetes.KubernetesRequest;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
+import dev.tasuki.sandbox.scenario.NodeOutage;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** One recovery on a running sandbox. */
@@ -64,18 +61,19 @@ final class Demo {
 
   /** Runs it and tells whether everything held. */
   boolean play() {
-    String node = sandbox.makeNodeUnhealthy();
-    Evidence evidence = Evidence.before(sandbox, node);
+    NodeOutage outage = NodeOutage.bringAbout(sandbox);
+    Evidence evidence = Evidence.before(sandbox, outage);
     Barrier barrier = sandbox.kubernetes().hold(KubernetesRequest::eviction, Moment.AFTER_EFFECT);
     long begin = System.nanoTime();
-    String run = alert(node);
+    String run = replacement(outage);
     Await.until(AFTERMATH, () -> page(run).isPresent());
     String link =
         page(run)
             .map(it -> new ShownLinks(sandbox).of(it.view()))
             .orElseGet(() -> sandbox.temporalPage(run));
     screen.line(messages.text("run", run, link));
-    screen.line(messages.text("answer", run, sandbox.slack().url(), approveCommand(sandbox, run)));
+    screen.line(
+        messages.text("answer", run, sandbox.slack().url(), command(sandbox, "approve", run)));
     RunView end = follow(run, barrier);
     timings.add(messages.text("timing.run"), begin);
     timings.addSteps(screen.steps().headings(end));
@@ -85,36 +83,16 @@ final class Demo {
     return summary(evidence, end);
   }
 
-  private String alert(String node) {
-    SortedMap<String, String> annotations = new TreeMap<>();
-    annotations.put("tasuki_patience", "5s");
-    annotations.put("tasuki_steady", "5s");
-    screen.line(messages.text("alert", node));
-    StarterApi.Answer answer =
-        sandbox.sendAlert(
-            SampleAlert.nodeNotReady(
-                sandbox.clusterName(),
-                node,
-                "firing",
-                Instant.now().minusSeconds(900),
-                annotations));
-    String id =
-        answer.status() == 202
-            ? Json.read(answer.body(), AlertRuns.class).runs().stream()
-                .findFirst()
-                .map(AlertRun::id)
-                .orElse("")
-            : "";
-    if (id.isEmpty()) {
-      throw new RunbookException(
-          RunbookError.INTERNAL_ERROR, Text.of("demo.no-run", answer.status(), answer.body()));
+  /** Sends the alert, and gives the run that replaces the node. */
+  private String replacement(NodeOutage outage) {
+    screen.line(messages.text(outage.needsDiagnosis() ? "alert.workload" : "alert", outage.node()));
+    String run = sandbox.send(outage.alert()).getFirst();
+    if (!outage.needsDiagnosis()) {
+      return run;
     }
-    return id;
+    DemoDiagnosis diagnosis = new DemoDiagnosis(sandbox, screen);
+    return diagnosis.awaitFix(diagnosis.show(run), keyboard);
   }
-
-  private record AlertRuns(List<AlertRun> runs) {}
-
-  private record AlertRun(String id, String state) {}
 
   private RunView follow(String run, Barrier barrier) {
     long begin = System.nanoTime();
@@ -202,8 +180,11 @@ final class Demo {
     }
   }
 
-  static String approveCommand(Sandbox sandbox, String run) {
-    return "./tasuki approve "
+  /** A command of hanako's about a run, for a terminal that knows nothing of the sandbox. */
+  static String command(Sandbox sandbox, String verb, String run) {
+    return "./tasuki "
+        + verb
+        + " "
         + run.substring(run.lastIndexOf(':') + 1)
         + " --server "
         + sandbox.starterUrl()

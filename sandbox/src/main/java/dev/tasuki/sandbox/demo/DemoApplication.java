@@ -9,6 +9,7 @@ import dev.tasuki.sandbox.ShownLinks;
 import dev.tasuki.sandbox.aws.scenario.AwsScenario;
 import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.scenario.FailureScenario;
+import dev.tasuki.sandbox.scenario.NodeOutage;
 import dev.tasuki.sandbox.scenario.ScenarioFiles;
 import dev.tasuki.sandbox.scenario.ScenarioSandbox;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -176,10 +177,19 @@ public final class DemoApplication {
     Timings timings = new Timings();
     long begin = System.nanoTime();
     tellWhenStopped();
-    try (Sandbox sandbox = started(state, cluster)) {
+    try (Sandbox sandbox = Sandbox.prepare(options(state).on(cluster))) {
+      NodeOutage.configure(sandbox);
+      screen.line(
+          messages.text(
+              "progress",
+              Messages.of(Sandbox.class, screen.language()).text("progress.applications")));
+      sandbox.startApplications();
       timings.add(messages.text("timing.start"), begin);
       links(sandbox);
       return end(sandbox, new Demo(sandbox, screen, timings, keyboard).play(), keep);
+    } catch (IOException | IllegalStateException e) {
+      screen.line(messages.text("scenario.failed", String.valueOf(e.getMessage()), state));
+      return 1;
     }
   }
 
@@ -300,10 +310,6 @@ public final class DemoApplication {
                         screen.line(messages.text("stopped"));
                       }
                     }));
-  }
-
-  private Sandbox started(Path state, SandboxOptions.Cluster cluster) {
-    return Sandbox.start(options(state).on(cluster));
   }
 
   private SandboxOptions options(Path state) {

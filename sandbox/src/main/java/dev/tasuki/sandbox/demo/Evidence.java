@@ -1,12 +1,15 @@
 package dev.tasuki.sandbox.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.runs.view.FindingCard;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.fake.Effect;
+import dev.tasuki.sandbox.scenario.NodeOutage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -17,14 +20,16 @@ import java.util.stream.Stream;
  * @param node that was unhealthy
  * @param instance behind it
  * @param pods that were to be evicted, as {@code namespace/name}
+ * @param diagnosed whether a diagnosis had to find the node
  */
-record Evidence(String node, String instance, SortedSet<String> pods) {
+record Evidence(String node, String instance, SortedSet<String> pods, boolean diagnosed) {
 
   /** One thing that had to hold. */
   record Check(String key, boolean holds, String found) {}
 
   /** What is there before anything is changed. */
-  static Evidence before(Sandbox sandbox, String node) {
+  static Evidence before(Sandbox sandbox, NodeOutage outage) {
+    String node = outage.node();
     JsonNode object = sandbox.kubernetes().node(node).orElseThrow();
     String provider = object.at("/spec/providerID").asText();
     SortedSet<String> pods = new TreeSet<>();
@@ -37,7 +42,8 @@ record Evidence(String node, String instance, SortedSet<String> pods) {
                     pod.at("/metadata/namespace").asText()
                         + "/"
                         + pod.at("/metadata/name").asText()));
-    return new Evidence(node, provider.substring(provider.lastIndexOf('/') + 1), pods);
+    return new Evidence(
+        node, provider.substring(provider.lastIndexOf('/') + 1), pods, outage.needsDiagnosis());
   }
 
   /** Everything that had to hold at the end. */
@@ -66,6 +72,10 @@ record Evidence(String node, String instance, SortedSet<String> pods) {
             .map(Effect::name)
             .toList();
     List<Check> checks = new ArrayList<>();
+    if (diagnosed) {
+      String cause = FindingCard.of(view, Locale.ENGLISH).map(FindingCard::object).orElse("");
+      checks.add(new Check("check.finding", cause.equals("Node/" + node), cause));
+    }
     checks.add(new Check("check.done", view.state() == RunState.DONE, view.state().word()));
     checks.add(
         new Check(
@@ -81,6 +91,9 @@ record Evidence(String node, String instance, SortedSet<String> pods) {
             String.join(", ", terminated)));
     checks.add(new Check("check.once", repeated.isEmpty(), Integer.toString(repeated.size())));
     checks.add(new Check("check.nodes", healthy(sandbox), nodes(sandbox)));
+    List<? extends JsonNode> all = sandbox.kubernetes().pods();
+    long ready = all.stream().filter(Evidence::ready).count();
+    checks.add(new Check("check.pods", ready == all.size(), ready + "/" + all.size()));
     return List.copyOf(checks);
   }
 

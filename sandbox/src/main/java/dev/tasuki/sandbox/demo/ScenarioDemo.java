@@ -63,7 +63,7 @@ final class ScenarioDemo implements ScenarioAudience {
         Sandbox sandbox = scenarios.sandbox();
         screen.line(
             messages.text(
-                "answer.gates", sandbox.slack().url(), Demo.approveCommand(sandbox, shown)));
+                "answer.gates", sandbox.slack().url(), Demo.command(sandbox, "approve", shown)));
       }
     }
     view.show(page);

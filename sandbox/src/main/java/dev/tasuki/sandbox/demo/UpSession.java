@@ -73,6 +73,12 @@ final class UpSession {
             .map(node -> node.at("/metadata/name").asText())
             .collect(Collectors.joining(", "));
     screen.line(messages.text("up.next", sandbox.clusterName(), nodes, DemoPerson.HANAKO));
+    screen
+        .out()
+        .println(
+            "  ./tasuki diagnose shop --kubeconfig "
+                + StartCommandLine.quoted(sandbox.kubeconfig().toString()));
+    screen.line("");
     screen.line(messages.text("keep"));
   }
 

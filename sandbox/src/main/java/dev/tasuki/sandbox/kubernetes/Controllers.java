@@ -1,9 +1,11 @@
 package dev.tasuki.sandbox.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,23 @@ final class Controllers {
     budgets.recompute();
   }
 
+  /** The node controller changes only the condition Ready: the rest is for the kubelet to write. */
+  void markPodsNotReady(String node) {
+    for (ObjectNode pod : store.all(Resource.PODS)) {
+      if (pod.at("/spec/nodeName").asText().equals(node) && Fields.condition(pod, "Ready")) {
+        for (JsonNode condition : pod.at("/status/conditions")) {
+          if (condition.path("type").asText().equals("Ready")) {
+            ((ObjectNode) condition)
+                .put("status", "False")
+                .put("lastTransitionTime", store.now().truncatedTo(ChronoUnit.SECONDS).toString());
+          }
+        }
+        store.put(Resource.PODS, pod);
+      }
+    }
+    tick();
+  }
+
   /** Writes into each set's status how many of its pods are there and Ready. */
   private void report() {
     for (Resource kind :
@@ -88,6 +107,7 @@ final class Controllers {
     List<ObjectNode> pods = pods(set).stream().filter(pod -> !Fields.terminating(pod)).toList();
     int ready = (int) pods.stream().filter(pod -> Fields.condition(pod, "Ready")).count();
     ObjectNode status = Json.mapper().createObjectNode();
+    status.set("observedGeneration", set.at("/metadata/generation"));
     if (kind.equals(Resource.DAEMON_SETS)) {
       return status
           .put("desiredNumberScheduled", pods.size())

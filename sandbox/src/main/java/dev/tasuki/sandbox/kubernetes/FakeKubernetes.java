@@ -100,17 +100,17 @@ public final class FakeKubernetes implements KubernetesCluster {
 
   @Override
   public void addReplicaSet(ObjectNode set) {
-    add(Resource.REPLICA_SETS, set);
+    add(Resource.REPLICA_SETS, Manifests.withContainer(set));
   }
 
   @Override
   public void addStatefulSet(ObjectNode set) {
-    add(Resource.STATEFUL_SETS, set);
+    add(Resource.STATEFUL_SETS, Manifests.withContainer(set));
   }
 
   @Override
   public void addDaemonSet(ObjectNode set) {
-    add(Resource.DAEMON_SETS, set);
+    add(Resource.DAEMON_SETS, Manifests.withContainer(set));
   }
 
   @Override
@@ -131,6 +131,15 @@ public final class FakeKubernetes implements KubernetesCluster {
   @Override
   public void nodeReady(String name, boolean ready) {
     changeNode(name, node -> Manifests.readiness(node, ready));
+  }
+
+  /** Makes a node NotReady, and marks its pods as not Ready, as the node controller then does. */
+  public void failNodeAndItsPods(String name) {
+    locked(
+        () -> {
+          nodeReady(name, false);
+          controllers.markPodsNotReady(name);
+        });
   }
 
   @Override
@@ -251,6 +260,10 @@ public final class FakeKubernetes implements KubernetesCluster {
       KubernetesApi.Outcome outcome = api.answer(path, request);
       if (asked.changing()) {
         record(asked, outcome);
+      }
+      if (asked.verb().equals("get") && asked.resource().equals("pods/log")) {
+        // No container runs here, so a pod that exists has written nothing.
+        return LoopbackHttp.Response.text(200, "");
       }
       return response(outcome.status(), outcome.body());
     } catch (ApiStatus refusal) {

@@ -91,6 +91,19 @@ public final class Manifests {
     return object;
   }
 
+  /** A copy whose template has a container, without which an API server takes no set. */
+  static ObjectNode withContainer(ObjectNode set) {
+    ObjectNode whole = set.deepCopy();
+    ObjectNode pod = whole.withObject("/spec/template/spec");
+    if (!pod.has("containers")) {
+      pod.putArray("containers")
+          .addObject()
+          .put("name", "main")
+          .put("image", "registry.example/" + Fields.name(set) + ":1");
+    }
+    return whole;
+  }
+
   /** A pod as its controller makes it: on no node yet. */
   static ObjectNode podOf(ObjectNode owner, String name) {
     ObjectNode pod = named(Fields.namespace(owner), name);

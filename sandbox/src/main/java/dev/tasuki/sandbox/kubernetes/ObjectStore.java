@@ -56,8 +56,21 @@ final class ObjectStore {
   ObjectNode put(Resource resource, ObjectNode object) {
     ObjectNode stored = object.deepCopy();
     Fields.meta(stored).put("resourceVersion", Long.toString(++version));
+    if (resource.group().equals("apps")) {
+      Fields.meta(stored).put("generation", generation(resource, stored));
+    }
     of(resource).put(Fields.key(stored, resource), stored);
     return stored.deepCopy();
+  }
+
+  /** It begins at 1, and grows with each change of the spec. */
+  private int generation(Resource resource, ObjectNode next) {
+    ObjectNode before = of(resource).get(Fields.key(next, resource));
+    if (before == null) {
+      return 1;
+    }
+    int generation = before.at("/metadata/generation").asInt();
+    return before.path("spec").equals(next.path("spec")) ? generation : generation + 1;
   }
 
   void remove(Resource resource, String key) {

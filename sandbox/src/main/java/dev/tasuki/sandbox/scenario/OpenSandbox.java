@@ -1,6 +1,5 @@
 package dev.tasuki.sandbox.scenario;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.runbook.testing.RunbookTestAlert;
 import dev.tasuki.sandbox.DemoPerson;
@@ -26,17 +25,13 @@ public final class OpenSandbox implements AutoCloseable {
   /** The one scenario on a cluster that the fake cluster can do too. */
   private static final String NODE = "node";
 
-  /**
-   * Production cannot be marked for drills. One user alone can open the fix of an alert and approve
-   * it.
-   */
+  /** Production cannot be marked for drills. */
   private static final String DRILLS =
       """
       clusters: { prod-a: { environment: test, drills: true } }
       accounts: { prod: { environment: test, drills: true } }
       people: { groups: { "@drill-organisers": [hanako, taro] } }
       drills: { organisers: "@drill-organisers" }
-      policy: { alert-is-requester: true }
       """;
 
   private final ScenarioSandbox scenarios;
@@ -60,6 +55,7 @@ public final class OpenSandbox implements AutoCloseable {
     this.folders = List.copyOf(folders);
     this.scenarios = new ScenarioSandbox(options, false, false);
     sandbox().reloadRunbooks();
+    sandbox().aws().play(NodeOutage.QUIET_AWS);
   }
 
   public Sandbox sandbox() {
@@ -84,7 +80,9 @@ public final class OpenSandbox implements AutoCloseable {
   private ObjectNode adjusted(ObjectNode all, Collection<String> groups) {
     try {
       all.withObject("/people/groups").remove("@drill-organisers");
-      Json.mapper().readerForUpdating(all).readValue(ScenarioFiles.tree("tasuki.yml", DRILLS));
+      Json.mapper()
+          .readerForUpdating(all)
+          .readValue(ScenarioFiles.tree("tasuki.yml", DRILLS + NodeOutage.SETTINGS));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -120,15 +118,11 @@ public final class OpenSandbox implements AutoCloseable {
     FailureScenario written = ScenarioFiles.read(name);
     String target = written.target().orElse(sandbox().clusterName());
     if (name.equals(NODE) && cluster != Cluster.REAL) {
-      String alert =
-          """
-          name: KubeNodeNotReady
-          labels: { node: "%s", cluster: "%s", severity: warning }
-          annotations: { tasuki_patience: 5s, tasuki_steady: 5s }
-          """
-              .formatted(sandbox().makeNodeUnhealthy(), target);
       return new Failure(
-          written.runbook(), target, fire(ScenarioFiles.tree(name, alert)), new TreeMap<>());
+          written.runbook(),
+          target,
+          fire(NodeOutage.bringAbout(sandbox()).alert()),
+          new TreeMap<>());
     }
     if (!written.metrics().isEmpty()) {
       scenarios.servers().startMonitoring();
@@ -142,7 +136,7 @@ public final class OpenSandbox implements AutoCloseable {
     return new Failure(
         scenario.runbook(),
         target,
-        now.alert().map(this::fire).orElse(List.of()),
+        now.alert().map(ScenarioFiles::alert).map(this::fire).orElse(List.of()),
         scenario.params().map(now.values()::fill).map(Json::tree).orElseGet(TreeMap::new));
   }
 
@@ -155,9 +149,9 @@ public final class OpenSandbox implements AutoCloseable {
     }
   }
 
-  private List<String> fire(JsonNode written) {
-    firing = Optional.of(ScenarioFiles.alert(written));
-    return scenarios.servers().fire(firing.get());
+  private List<String> fire(RunbookTestAlert alert) {
+    firing = Optional.of(alert);
+    return scenarios.servers().fire(alert);
   }
 
   private void resolve() {

@@ -1,0 +1,77 @@
+package dev.tasuki.sandbox.scenario;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.runbook.testing.RunbookTestAlert;
+import dev.tasuki.sandbox.Sandbox;
+import dev.tasuki.sandbox.kubernetes.FakeKubernetes;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.yaml.YamlWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+
+/**
+ * The failure of the default demo, and of {@code up scenario node}: a node is NotReady.
+ *
+ * <p>On the fake cluster, the alert tells only of a workload that suffers, so that a diagnosis has
+ * to find the node. On the others, it names the node and starts its replacement.
+ *
+ * @param needsDiagnosis whether the alert leaves the node to be found
+ */
+public record NodeOutage(String node, RunbookTestAlert alert, boolean needsDiagnosis) {
+  /** One user alone can open the fix of an alert and approve it, and waits seconds for a node. */
+  static final String SETTINGS =
+      """
+      policy: { alert-is-requester: true }
+      runbook-settings: { node-replace: { parameters: { patience: 5s, steady: 5s } } }
+      """;
+
+  /** A diagnosis asks these two, which moto lacks. Neither knows of anything. */
+  static final String QUIET_AWS =
+      """
+    answers:
+      - { operation: "health:DescribeEvents", answer: { events: [] } }
+      - { operation: "cloudtrail:LookupEvents", answer: { Events: [] } }
+    """;
+
+  /** As the rule of kube-prometheus words it. */
+  private static final String OF_THE_WORKLOAD =
+      """
+      name: KubeStatefulSetReplicasMismatch
+      labels: { namespace: shop, statefulset: orders, cluster: "%s", severity: warning }
+      annotations: { summary: StatefulSet has not matched the expected number of replicas. }
+      """;
+
+  private static final String OF_THE_NODE =
+      """
+      name: KubeNodeNotReady
+      labels: { node: "%s", cluster: "%s", severity: warning }
+      annotations: { summary: Node is not ready. }
+      """;
+
+  /** Prepares a sandbox whose worker and starter have not started yet. */
+  public static void configure(Sandbox sandbox) throws IOException {
+    sandbox.aws().play(QUIET_AWS);
+    String usual = Files.readString(sandbox.configuration());
+    JsonNode all = ScenarioFiles.tree("tasuki.yml", usual);
+    Json.mapper().readerForUpdating(all).readValue(ScenarioFiles.tree("tasuki.yml", SETTINGS));
+    // By its first line the folder is known as a sandbox's.
+    Files.writeString(
+        sandbox.configuration(),
+        usual.lines().findFirst().orElseThrow() + "\n" + YamlWriter.write(Json.tree(all)));
+  }
+
+  /** Breaks the node. The caller sends the alert. */
+  public static NodeOutage bringAbout(Sandbox sandbox) {
+    if (sandbox.kubernetes() instanceof FakeKubernetes fake) {
+      String node = sandbox.nodeOfOrders();
+      fake.failNodeAndItsPods(node);
+      return new NodeOutage(node, read(OF_THE_WORKLOAD.formatted(sandbox.clusterName())), true);
+    }
+    String node = sandbox.makeNodeUnhealthy();
+    return new NodeOutage(node, read(OF_THE_NODE.formatted(node, sandbox.clusterName())), false);
+  }
+
+  private static RunbookTestAlert read(String alert) {
+    return ScenarioFiles.alert(ScenarioFiles.tree("alert", alert));
+  }
+}
