@@ -33,6 +33,7 @@ back.title: ワークロードを切り戻し
 restart.title: ワークロードを再起動
 why.title: 原因を診断
 trace.title: Git で修正できるか確認
+node.fix: 'ノード ${vars.cause.object.split("/")[1]} を置き換え'
 inGit.fix: '${vars.name} を Git で修正'
 finding.fix: '${vars.cause.fix.title.ja}'
 finding.message: >-

@@ -87,6 +87,7 @@ decide:
   - id: node
     when: vars.cause.kind == "node-down" && vars.cause.object.startsWith("Node/")
     finish:
+      fix: 'Replace the node ${vars.cause.object.split("/")[1]}'
       outcome: handed-over
       finding: true
       next: node-replace

@@ -38,6 +38,7 @@ elsewhere.title: 最初の原因を、適したランブックとともに引き
 release.message: ${vars.said.ja}
 memory.message: ${vars.said.ja}
 trace.title: 原因のコミットと、修正が維持される方法を確認
+node.fix: 'ノード ${vars.name} を置き換え'
 inGit.fix: '${vars.object} を Git で修正'
 inGit.message: ${vars.unchecked.ja}
 sync.message: ${vars.said.ja}

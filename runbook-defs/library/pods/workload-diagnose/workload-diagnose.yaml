@@ -145,7 +145,8 @@ decide:
                   with: { application: "${vars.related[0].managedBy.name}", namespace: "${vars.argoIn}" } }
       - id: node
         when: vars.kind == "node-down" && vars.object.startsWith("Node/")
-        finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: node-replace, with: { node: "${vars.name}" } }
+        finish: { fix: 'Replace the node ${vars.name}',
+                  outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: node-replace, with: { node: "${vars.name}" } }
       - id: slowNode
         when: vars.kind == "node-slow" && vars.object.startsWith("Node/")
         finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: node-retire, with: { node: "${vars.name}" } }

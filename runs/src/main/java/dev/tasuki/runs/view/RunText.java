@@ -82,10 +82,10 @@ public final class RunText {
     return String.join("\n", questions.lines(view, question)) + "\n";
   }
 
-  /** What stands above the requests and the steps: the head, the finding, and the next command. */
+  /** Only the title, and the rows from what is wrong to the next command. */
   public String brief(RunView view) {
     RunCard card = RunCard.of(view, style.language(), times -> LocalTimes.in(times, style.zone()));
-    return String.join("\n", head(view, card))
+    return head(view, card).getFirst()
         + "\n\n"
         + String.join("\n", summary(view, card, Optional.empty()))
         + "\n";
