@@ -24,7 +24,11 @@ class LocksAndBreakersTest {
   void locksSaysWhoHasEachWhatThatRunWaitsForAndWhoWaitsInOrder() {
     LockSummary.Standing holder =
         new LockSummary.Standing(
-            ShownRun.ID, "node-replace", ShownRun.START, "waits for @sre to answer", Text.EMPTY);
+            ShownRun.ID,
+            "node-replace",
+            ShownRun.START,
+            "runs: drain",
+            Text.of("now.runs", "Drain n1"));
     LockSummary.Standing next =
         new LockSummary.Standing("x:prod-a:1", "x", ShownRun.START, "", Text.EMPTY);
     LockSummary.Standing last =
@@ -46,7 +50,7 @@ class LocksAndBreakersTest {
         .satisfies(
             lines -> {
               assertThat(lines.get(1))
-                  .contains("prod-a/nodes", "holder", ShownRun.ID, "waits for @sre");
+                  .contains("prod-a/nodes", "holder", ShownRun.ID, "runs: Drain n1");
               assertThat(lines.get(2)).contains("waiting, 1", "x:prod-a:1");
               assertThat(lines.get(3)).contains("waiting, 2", "x:prod-a:2");
             });

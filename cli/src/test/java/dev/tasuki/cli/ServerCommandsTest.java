@@ -112,6 +112,35 @@ class ServerCommandsTest {
         lock);
   }
 
+  private static RunSummary ended(String state, String mode) {
+    return new RunSummary(
+        ShownRun.RUN,
+        "node-replace",
+        "prod-a",
+        state,
+        mode,
+        "alert:main",
+        Instant.EPOCH,
+        Optional.of(Instant.EPOCH),
+        "is over",
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  @Test
+  void onlyARunThatHasFixedSomethingIsListedAsDone() {
+    starter.answer(
+        "GET /api/v1/runs",
+        200,
+        List.of(
+            ended("done", "execute"), ended("done", "diagnose"), ended("handed-over", "execute")));
+    assertThat(starter.run("runs").out.lines().skip(1))
+        .satisfiesExactly(
+            line -> assertThat(line).endsWith("ended: done"),
+            line -> assertThat(line).contains("diagnosed, nothing changed").doesNotContain("done"),
+            line -> assertThat(line).contains("handed over, not fixed"));
+  }
+
   @Test
   void aRunThatIsQueuedForALockIsToldFromOneThatWaitsForPeople() {
     starter.answer(

@@ -27,8 +27,8 @@ class TemporaryCommandTest {
                 ShownRun.ID,
                 "resume",
                 "waiting",
-                "waits for the pull request",
-                Text.EMPTY)));
+                "runs: merged",
+                Text.of("now.runs", "Wait for the pull request"))));
     CommandRun run = starter.run("temporary");
     assertThat(run.code).isZero();
     assertThat(run.out.lines().toList())
@@ -40,7 +40,7 @@ class TemporaryCommandTest {
             "prod-a",
             "@platform-sre",
             ShownRun.ID,
-            "waits for the pull request");
+            "runs: Wait for the pull request");
   }
 
   @Test

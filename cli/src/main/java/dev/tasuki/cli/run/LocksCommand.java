@@ -6,6 +6,7 @@ import dev.tasuki.cli.TextTable;
 import dev.tasuki.protocol.api.LockSummary;
 import dev.tasuki.protocol.api.TakeRequest;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.view.NowText;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -48,7 +49,7 @@ public final class LocksCommand extends ServerCommand {
       how,
       TerminalText.line(run.run()),
       time(run.since()),
-      TerminalText.line(run.nowText().in(terminal().language()))
+      TerminalText.line(NowText.listed(run.nowText(), terminal().language()))
     };
   }
 

@@ -7,7 +7,7 @@ import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.cli.TextTable;
 import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.run.RunStatus;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -101,11 +101,9 @@ public final class RunsCommand extends ServerCommand {
     return ExitCode.DONE;
   }
 
-  /** A state of ours in words; what Temporal itself ended keeps Temporal's word. */
   private String state(RunSummary run) {
-    return RunState.hasText(run.shownState())
-        ? text("runs.state." + run.shownState())
-        : TerminalText.line(run.state());
+    return TerminalText.line(
+        RunStatus.of(run.shownState(), run.mode(), terminal().language()).words());
   }
 
   private String now(RunSummary run) {

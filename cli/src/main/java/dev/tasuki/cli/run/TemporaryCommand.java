@@ -5,6 +5,7 @@ import dev.tasuki.cli.ServerCommand;
 import dev.tasuki.cli.TextTable;
 import dev.tasuki.protocol.api.TemporaryMeasure;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.runs.view.NowText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -33,6 +34,6 @@ public final class TemporaryCommand extends ServerCommand {
         time(measure.since()),
         TerminalText.line(measure.owner()),
         TerminalText.line(measure.run()),
-        TerminalText.line(measure.nowText().in(terminal().language())));
+        TerminalText.line(NowText.listed(measure.nowText(), terminal().language())));
   }
 }

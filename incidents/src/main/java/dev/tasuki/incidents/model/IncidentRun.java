@@ -279,6 +279,7 @@ public record IncidentRun(
     List<String> labels = new ArrayList<>();
     for (RunView.Change change : changes(run)) {
       labels.add(change.what());
+      change.cleanUp().ifPresent(last -> labels.add(last.what()));
       if (change.undo() != UndoState.NONE && change.undo() != UndoState.REGISTERED) {
         labels.add(change.path());
       }

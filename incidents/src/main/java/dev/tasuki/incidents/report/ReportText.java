@@ -153,7 +153,7 @@ public final class ReportText {
         words.text(
             "report.change." + change.fate().word(),
             change.title(report.recovery()),
-            change.detail(),
+            change.detailInWords(report.recovery()),
             change.by()),
         notes);
   }

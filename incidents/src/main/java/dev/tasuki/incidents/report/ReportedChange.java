@@ -92,6 +92,13 @@ public record ReportedChange(
     return IncidentWords.titles(run, runs).name(what);
   }
 
+  /** The detail, with the title of the clean-up in place of a path. */
+  Text detailInWords(List<IncidentRun> runs) {
+    return fate == Fate.SETTLED
+        ? Text.literal(detail)
+        : IncidentWords.titles(run, runs).name(detail);
+  }
+
   /** How a closing run names a change whose clean-up was not done, and responders settle it. */
   public static String leftover(IncidentRun run, RunView.Change change) {
     return ShortText.of(change.what() + " (" + run.id() + ")", LINE);

@@ -19,13 +19,12 @@ import java.util.stream.Stream;
 /** What the tests of shipped actions, blocks and runbooks mean: {@code phrases.txt}. */
 final class ConditionPhrases {
   private static final Pattern ALTERNATIVES = Pattern.compile("\\[([^/\\]]*)/([^\\]]*)]");
-  private static final Map<String, Phrase> ALL = read();
+  private static final Map<String, String> ENGLISH = read(1);
+  private static final Map<String, String> JAPANESE = read(2);
 
   private final ValueSources sources;
-  private final boolean japanese;
+  private final Map<String, String> phrases;
   private final Function<ExpressionTree, String> operands;
-
-  private record Phrase(String english, String japanese) {}
 
   /**
    * For the conditions of one runbook or block.
@@ -34,13 +33,21 @@ final class ConditionPhrases {
    */
   ConditionPhrases(
       ValueSources sources, Locale language, Function<ExpressionTree, String> operands) {
+    this(sources, language.getLanguage().equals("ja") ? JAPANESE : ENGLISH, operands);
+  }
+
+  /** The same with another table, whose keys are an owner, a space and a test. */
+  ConditionPhrases(
+      ValueSources sources,
+      Map<String, String> phrases,
+      Function<ExpressionTree, String> operands) {
     this.sources = sources;
-    this.japanese = language.getLanguage().equals("ja");
+    this.phrases = phrases;
     this.operands = operands;
   }
 
-  private static Map<String, Phrase> read() {
-    Map<String, Phrase> all = new HashMap<>();
+  private static Map<String, String> read(int column) {
+    Map<String, String> all = new HashMap<>();
     List<String> owners = List.of();
     for (String line : ResourceText.of(ConditionPhrases.class, "phrases.txt").lines().toList()) {
       if (line.isBlank() || line.startsWith("#")) {
@@ -51,7 +58,7 @@ final class ConditionPhrases {
         continue;
       }
       String[] cells = line.split(" \\| ", -1);
-      owners.forEach(owner -> all.put(owner + " " + cells[0], new Phrase(cells[1], cells[2])));
+      owners.forEach(owner -> all.put(owner + " " + cells[0], cells[column]));
     }
     return Map.copyOf(all);
   }
@@ -113,13 +120,9 @@ final class ConditionPhrases {
 
   private Optional<String> find(ExpressionTree value, String test, boolean holds) {
     return keys(value).stream()
-        .flatMap(key -> Stream.ofNullable(ALL.get((key + " " + test).strip())))
+        .flatMap(key -> Stream.ofNullable(phrases.get((key + " " + test).strip())))
         .findFirst()
-        .map(
-            phrase ->
-                ALTERNATIVES
-                    .matcher(japanese ? phrase.japanese() : phrase.english())
-                    .replaceAll(holds ? "$1" : "$2"));
+        .map(phrase -> ALTERNATIVES.matcher(phrase).replaceAll(holds ? "$1" : "$2"));
   }
 
   /** The owner and name of a value, the most exact first. */

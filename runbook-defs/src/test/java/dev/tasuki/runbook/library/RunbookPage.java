@@ -56,14 +56,9 @@ final class RunbookPage {
                 runbook.limits().stream().map(this::limit))
             + table(
                 language.say("What starts it", "トリガー"),
-                language.say("source | condition | starts at most", "ソース | 条件 | 自動で開始する範囲"),
-                it.triggers().stream()
-                    .map(
-                        one ->
-                            List.of(
-                                one.source(),
-                                "`" + one.when().text().strip() + "`",
-                                one.start().word())))
+                language.say(
+                    "source | for which alerts | starts at most", "ソース | 対象のアラート | 自動で開始する範囲"),
+                it.triggers().stream().map(new TriggerWords(language)::row))
             + table(
                 language.say("What must hold", "前提条件とガード"),
                 language.say("guard | kind | condition", "ガード | 種類 | 条件"),

@@ -19,6 +19,19 @@ import java.util.stream.Stream;
 public final class NowText {
   private NowText() {}
 
+  /**
+   * For lists. Its English is the stored sentence, which programs read; {@link #listed} shows it
+   * with titles.
+   */
+  public static Text forLists(RunView view) {
+    return Text.beside(view.nowText().english(), StepTitles.of(view).in(view.nowText()));
+  }
+
+  /** What {@link #forLists} has made, as users read it. */
+  public static String listed(Text now, Locale language) {
+    return now.in(language, UnaryOperator.identity());
+  }
+
   /** With its times in UTC. */
   public static String of(RunView view, Locale language) {
     return of(view, language, UnaryOperator.identity());

@@ -2,7 +2,6 @@ package dev.tasuki.runs.view;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The state of a run: what it is about, or how it ended. Also a tag: {@code state:held}. */
 public enum RunState {
@@ -59,11 +58,5 @@ public enum RunState {
   /** The word under which the texts for a run in this state are found. */
   public static String shown(String state, Optional<Boolean> verified) {
     return state.equals(DONE.word) && !verified.orElse(true) ? UNVERIFIED : state;
-  }
-
-  /** Whether there are texts for this word. Whoever writes to Temporal may have made one up. */
-  public static boolean hasText(String shown) {
-    return shown.equals(UNVERIFIED)
-        || Stream.of(values()).anyMatch(state -> state.word.equals(shown));
   }
 }

@@ -114,7 +114,8 @@ class RunCardTest {
             List.of(
                 Text.literal("node: gone"),
                 Text.of("run.unprepared", Text.join(": ", "node", "gone")),
-                Text.of("child.ended", "other", "failed", Text.of("run.accepted", "node"))))
+                Text.of("child.done", "other", Text.join(" ", "shop/api is down.", "Restart it.")),
+                Text.of("child.failed", "other", Text.of("run.unknown", "shop/api を再起動", "lost"))))
         .allSatisfy(text -> assertThat(titles.in(text)).isEqualTo(text));
   }
 
@@ -123,5 +124,46 @@ class RunCardTest {
     RunView run = run(RunState.HELD, "drain", "Drain n1", "wrong", "drain: never started");
 
     assertThat(RunCard.of(run, Locale.ENGLISH).wrong()).isEqualTo("Drain n1: never started");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"node, a step", "eachPlan.0/rollBack api, 'a step: api'", "Drain n1, Drain n1"})
+  void aStepOfAChildHasNeitherItsPathNorTheTitleOfAStepOfTheParent(String label, String shown) {
+    StepTitles titles = StepTitles.of(run(RunState.HELD, "node", "Read the node"));
+    Text failed = Text.of("child.failed", "other", Text.join(": ", label, "gone"));
+    Text unknown = Text.of("child.aborted", "other", Text.of("run.unknown", label, "gone"));
+
+    assertThat(titles.in(failed).english()).isEqualTo("other ended failed: " + shown + ": gone");
+    assertThat(titles.in(unknown).english()).endsWith("whether " + shown + " happened: gone");
+  }
+
+  @Test
+  void aListShowsTheTitleOfAStepAndKeepsItsPathForPrograms() {
+    RunView run =
+        run(RunState.HELD, "drain", "Drain n1", "now", Text.of("held-at-waits", "drain", "retry"));
+
+    Text now = NowText.forLists(run).oneLine().cut(300);
+
+    assertThat(now.english()).isEqualTo(run.now());
+    assertThat(NowText.listed(now, Locale.ENGLISH)).startsWith("held at Drain n1,");
+    assertThat(NowText.listed(now, Locale.JAPANESE)).contains("Drain n1").doesNotContain("drain");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"putBack, clean-up", "Enforce it, Enforce it"})
+  void aCleanUpThatHasNotBegunIsNotCalledByItsPath(String label, String shown) {
+    RunView.Change change =
+        new RunView.Change(
+            PATH,
+            "kubernetes.patch",
+            "Relax it",
+            true,
+            UndoState.NONE,
+            List.of(),
+            SampleRuns.START,
+            Optional.of(new CleanUp(label, false)));
+    RunView run = run(RunState.ABORTED, PATH, "Relax it", "changes", List.of(change));
+
+    assertThat(StepTitles.of(run).name(label).english()).isEqualTo(shown);
   }
 }

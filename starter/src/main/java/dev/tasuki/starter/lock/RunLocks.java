@@ -10,6 +10,7 @@ import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.TakeRecord;
+import dev.tasuki.runs.view.NowText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.decision.Decisions;
@@ -152,7 +153,7 @@ public final class RunLocks {
 
   private Text now(String run) {
     try {
-      return temporal.view(run).nowText().oneLine().cut(NOW);
+      return NowText.forLists(temporal.view(run)).oneLine().cut(NOW);
     } catch (RunbookException e) {
       return Text.join(": ", e.error().id(), e.text().oneLine().cut(NOW));
     }

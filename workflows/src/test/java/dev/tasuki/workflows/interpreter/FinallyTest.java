@@ -12,9 +12,12 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.definition.FinishOutcome;
 import dev.tasuki.runbook.definition.OnFailure;
+import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
+import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.view.CleanUp;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.StepView;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -124,5 +127,20 @@ final class FinallyTest {
         .go()
         .hasRan()
         .ended(RunState.DONE);
+  }
+
+  @Test
+  void thatOfTheRunbookIsAmongTheStepsExceptInRunsOfOlderRules() {
+    PinnedRunbook plain = SampleRunbooks.of(A);
+    RunbookDefinition tidying = Copy.of(plain.definition()).with("cover", lastly(TIDY)).result();
+    PinnedRunbook runbook =
+        new PinnedRunbook(tidying, plain.guards(), plain.runbooks(), plain.actions());
+
+    assertThat(World.of(runbook).go().view().steps())
+        .extracting(StepView::path)
+        .containsExactly("a", "tidy");
+    assertThat(World.of(runbook).goBy(7).view().steps())
+        .extracting(StepView::path)
+        .containsExactly("a");
   }
 }

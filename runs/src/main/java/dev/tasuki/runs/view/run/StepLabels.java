@@ -9,10 +9,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the step that a run means where it has stored a path. */
 final class StepLabels {
+  /** One word in lower case, or a path with what it works on. Other words may be a title. */
+  private static final Pattern UNTITLED =
+      Pattern.compile(
+          "[a-z][\\w-]*|(?:/?[a-z][\\w.-]*+/|[a-z]++[A-Z])[\\w./-]*+(?: (?<subject>\\p{ASCII}+))?");
+
   private StepLabels() {}
 
   /**
@@ -31,7 +37,29 @@ final class StepLabels {
       return step.filter(it -> label.equals(path) || !StepHeading.isTitled(it))
           .map(StepLabels::translated);
     }
-    return ofHidden(view, path).or(() -> byAction(view, path));
+    return ofCleanUp(view, label).or(() -> ofHidden(view, path)).or(() -> byAction(view, path));
+  }
+
+  /** Of a step of another run, whose title is not known here. Absent if the label is a title. */
+  static Optional<Text> ofUnknownStep(String label) {
+    Matcher untitled = UNTITLED.matcher(label);
+    if (!untitled.matches()) {
+      return Optional.empty();
+    }
+    Text step = translated(texts -> texts.text("kind.other"));
+    String subject = untitled.group("subject");
+    return Optional.of(subject == null ? step : Text.join(": ", step, subject));
+  }
+
+  /** The tree lacks a clean-up that has not begun. */
+  private static Optional<Text> ofCleanUp(RunView view, String label) {
+    boolean cleansUp =
+        view.changes().stream()
+            .flatMap(change -> change.cleanUp().stream())
+            .anyMatch(last -> last.what().equals(label));
+    return cleansUp && UNTITLED.matcher(label).matches()
+        ? Optional.of(translated(texts -> texts.text("kind.cleanup")))
+        : Optional.empty();
   }
 
   private static Optional<Text> ofTitled(RunView.Change change, String label) {
@@ -73,7 +101,7 @@ final class StepLabels {
     return Optional.empty();
   }
 
-  /** The tree lacks the runbook's own {@code finally}, which may be held all the same. */
+  /** The tree of an older run lacks the runbook's own {@code finally}, which may be held. */
   private static Optional<Text> byAction(RunView view, String path) {
     return view.held().stream()
         .filter(held -> held.path().equals(path) && !held.action().isEmpty())

@@ -71,12 +71,32 @@ public final class StepTitles {
   private static final Set<String> AROUND_A_MESSAGE =
       Set.of(" · ", " ", "incident-lists-last", "left-as.2", "now.ended", "run.nothing-changed");
 
-  private static final String OF_ANOTHER_RUN = "child.ended";
+  /** These quote the last message of a child run, whose steps are not those of this run. */
+  private static final Set<String> OF_A_CHILD =
+      Set.of(
+          "child.aborted",
+          "child.denied",
+          "child.done",
+          "child.ended",
+          "child.failed",
+          "child.handed-over",
+          "child.no-action",
+          "child.refused");
+
+  private static final StepTitles OF_UNKNOWN_STEPS =
+      new StepTitles(StepLabels::ofUnknownStep, Set.of(": "));
 
   private final Function<String, Optional<Text>> titles;
 
+  private final Set<String> afterAStep;
+
   private StepTitles(Function<String, Optional<Text>> titles) {
+    this(titles, AFTER_A_STEP);
+  }
+
+  private StepTitles(Function<String, Optional<Text>> titles, Set<String> afterAStep) {
     this.titles = titles;
+    this.afterAStep = afterAStep;
   }
 
   public static StepTitles of(RunView run) {
@@ -117,11 +137,11 @@ public final class StepTitles {
     return text.edited(
         (key, index, argument) -> {
           if (!argument.isLiteral()) {
-            return key.equals(OF_ANOTHER_RUN)
-                ? argument
+            return OF_A_CHILD.contains(key)
+                ? OF_UNKNOWN_STEPS.in(argument)
                 : in(argument, mayBeginWithStep && AROUND_A_MESSAGE.contains(key));
           }
-          boolean begins = mayBeginWithStep && index == 0 && AFTER_A_STEP.contains(key);
+          boolean begins = mayBeginWithStep && index == 0 && afterAStep.contains(key);
           return begins ? name(argument.english()) : argument(key, index, argument);
         });
   }

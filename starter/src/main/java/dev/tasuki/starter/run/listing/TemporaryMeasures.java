@@ -2,6 +2,7 @@ package dev.tasuki.starter.run.listing;
 
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.api.TemporaryMeasure;
+import dev.tasuki.runs.view.NowText;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
@@ -73,7 +74,7 @@ public final class TemporaryMeasures {
   /** A measure is listed also while no worker says what its run waits for. */
   private Text now(ListedRun run) {
     try {
-      return temporal.view(run.id()).nowText();
+      return NowText.forLists(temporal.view(run.id()));
     } catch (RunbookException e) {
       return Text.join(": ", e.error().id(), e.text());
     }

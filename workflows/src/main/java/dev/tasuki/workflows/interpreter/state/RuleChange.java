@@ -47,7 +47,9 @@ public enum RuleChange {
   /** Before, an approved change was previewed again, although its handler compares the facts. */
   APPROVED_CHANGE_IS_PREVIEWED_ONCE(7),
   /** A held run reads its premise from time to time, and says when it no longer holds. */
-  HELD_RUN_WATCHES_ITS_PREMISE(8);
+  HELD_RUN_WATCHES_ITS_PREMISE(8),
+  /** The steps of the runbook's own {@code finally} are in the view, also without settings. */
+  OWN_FINALLY_IS_SHOWN(8);
 
   /** The rules of the first release, which have none of these changes. */
   public static final int FIRST = 1;

@@ -5,6 +5,7 @@ import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
+import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,11 +112,11 @@ final class StepViews {
   }
 
   /**
-   * The runbook's {@code finally}, where a team's own steps stand. Only with settings: a change of
-   * the view orders an activity, which the histories of older runs do not have.
+   * The runbook's {@code finally}, where a team's own steps stand too. Older runs show it only with
+   * settings: a change of the view orders an activity, which their histories do not have.
    */
   private void addOwnEnd(List<StepView> steps) {
-    if (!run.runbook.settings().isEmpty()) {
+    if (run.memory.follows(RuleChange.OWN_FINALLY_IS_SHOWN) || !run.runbook.settings().isEmpty()) {
       run.tree.root().lastly.forEach(last -> addAside(last, steps));
     }
   }
