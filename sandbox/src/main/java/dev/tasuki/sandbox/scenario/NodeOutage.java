@@ -33,21 +33,6 @@ public record NodeOutage(String node, RunbookTestAlert alert, boolean needsDiagn
       - { operation: "cloudtrail:LookupEvents", answer: { Events: [] } }
     """;
 
-  /** As the rule of kube-prometheus words it. */
-  private static final String OF_THE_WORKLOAD =
-      """
-      name: KubeStatefulSetReplicasMismatch
-      labels: { namespace: shop, statefulset: orders, cluster: "%s", severity: warning }
-      annotations: { summary: StatefulSet has not matched the expected number of replicas. }
-      """;
-
-  private static final String OF_THE_NODE =
-      """
-      name: KubeNodeNotReady
-      labels: { node: "%s", cluster: "%s", severity: warning }
-      annotations: { summary: Node is not ready. }
-      """;
-
   /** Prepares a sandbox whose worker and starter have not started yet. */
   public static void configure(Sandbox sandbox) throws IOException {
     sandbox.aws().play(QUIET_AWS);
@@ -65,10 +50,24 @@ public record NodeOutage(String node, RunbookTestAlert alert, boolean needsDiagn
     if (sandbox.kubernetes() instanceof FakeKubernetes fake) {
       String node = sandbox.nodeOfOrders();
       fake.failNodeAndItsPods(node);
-      return new NodeOutage(node, read(OF_THE_WORKLOAD.formatted(sandbox.clusterName())), true);
+      String alert =
+          """
+          name: KubeStatefulSetReplicasMismatch
+          labels: { namespace: shop, statefulset: orders, cluster: "%s", severity: warning }
+          annotations: { summary: StatefulSet has not matched the expected number of replicas. }
+          """
+              .formatted(sandbox.clusterName());
+      return new NodeOutage(node, read(alert), true);
     }
     String node = sandbox.makeNodeUnhealthy();
-    return new NodeOutage(node, read(OF_THE_NODE.formatted(node, sandbox.clusterName())), false);
+    String alert =
+        """
+        name: KubeNodeNotReady
+        labels: { node: "%s", cluster: "%s", severity: warning }
+        annotations: { summary: Node is not ready. }
+        """
+            .formatted(node, sandbox.clusterName());
+    return new NodeOutage(node, read(alert), false);
   }
 
   private static RunbookTestAlert read(String alert) {
