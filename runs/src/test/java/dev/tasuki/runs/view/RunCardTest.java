@@ -2,6 +2,7 @@ package dev.tasuki.runs.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.tasuki.runs.signed.AlertOrigin;
 import dev.tasuki.runs.view.run.RunCard;
 import dev.tasuki.runs.view.run.RunStatus;
 import dev.tasuki.runs.view.run.StepTitles;
@@ -165,5 +166,17 @@ class RunCardTest {
     RunView run = run(RunState.ABORTED, PATH, "Relax it", "changes", List.of(change));
 
     assertThat(StepTitles.of(run).name(label).english()).isEqualTo(shown);
+  }
+
+  @Test
+  void theCommandThatAnAlertProposesIsNoReasonButAUsersWordsAre() {
+    String proposal =
+        "Proposed; nothing has been changed so far. To carry it out: /runbook start r";
+    AlertOrigin alert = new AlertOrigin("main", "1", "Errors", "", "", SampleRuns.START, true);
+    RunView ofAlert = run(RunState.DONE, PATH, "", "alert", alert, "reason", proposal);
+    RunView ofUser = run(RunState.DONE, PATH, "", "reason", "INC-7");
+
+    assertThat(RunCard.of(ofAlert, Locale.ENGLISH).reason()).isEmpty();
+    assertThat(RunCard.of(ofUser, Locale.ENGLISH).reason()).isEqualTo("INC-7");
   }
 }

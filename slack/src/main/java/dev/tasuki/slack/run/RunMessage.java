@@ -119,7 +119,8 @@ public final class RunMessage {
       lines.add(messages.text(key, SlackText.said(wrong, LONGEST_LINE)));
     }
     finding.map(layout).ifPresent(lines::addAll);
-    if (!card.reason().isEmpty()) {
+    // An alert's proposal is a command that works only here.
+    if (!card.reason().isEmpty() || (view.alert().isPresent() && hasOwnReason(view))) {
       lines.add(reason(view, messages, LONGEST_REASON));
     }
     boolean diagnosed = view.mode() == Mode.DIAGNOSE && view.state() == RunState.DONE;
@@ -246,8 +247,8 @@ public final class RunMessage {
   static String reason(RunView view, Messages messages, int longest) {
     RunCard card = RunCard.of(view, messages.language());
     return card.agent().isEmpty()
-        ? messages.text("run.reason", SlackText.line(card.reason(), longest))
-        : "*" + SlackText.line(card.agent(), 200) + "* " + SlackText.code(card.reason(), longest);
+        ? messages.text("run.reason", SlackText.line(view.reason(), longest))
+        : "*" + SlackText.line(card.agent(), 200) + "* " + SlackText.code(view.reason(), longest);
   }
 
   private List<String> smallPrint(RunView view) {

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * @param mode unless the run executes, or its state says it already
  * @param startedBy who has opened it, and who counts as its requester
  * @param agent that an AI agent has started it, and that its reason is not verified
- * @param reason why it was started, unless that is said as what is wrong
+ * @param reason why a user or an agent has started it
  * @param problems what is wrong
  * @param now what it does, or how it has ended with its state in front
  * @param result how it has ended, without its state
@@ -126,13 +126,12 @@ public record RunCard(
         : Source.NOWHERE_ELSE;
   }
 
-  /** The reason of an alert's run is the alert's name, and that of a child names its parent. */
+  /** An alert's run has the alert's name or a command for Slack there, and a child its parent. */
   private static boolean hasOwnReason(RunView run) {
     if (run.agent().isPresent()) {
       return true;
     }
-    return run.alert().map(alert -> !alert.name().equals(run.reason())).orElse(true)
-        && !run.reasonNamesRun();
+    return run.alert().isEmpty() && !run.reasonNamesRun();
   }
 
   private static List<String> startedBy(RunView run, Messages messages) {
