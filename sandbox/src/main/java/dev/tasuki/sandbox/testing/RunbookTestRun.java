@@ -35,6 +35,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** One case on a server. */
@@ -75,11 +76,14 @@ final class RunbookTestRun {
       Runnable stop = () -> stop(client.newUntypedWorkflowStub(id));
       SimulatedHandlers handlers = new SimulatedHandlers(runbook, test, runs, ledger, stop);
       RunsOfCase spokenTo = new RunsOfCase(client, RunbookTestServer.KEYS.signer(), threads);
+      RunbookTestClock clock =
+          new RunbookTestClock(server.getWorkflowServiceStubs().getRawChannel());
+      AtomicBoolean ended = new AtomicBoolean();
       SimulatedResponders played =
           new SimulatedResponders(
               test.people().stream().map(this::afterPremise).toList(),
               new SimulatedAnswers(groups(), spokenTo, handlers, ledger, stop),
-              new RunbookTestClock(server.getWorkflowServiceStubs().getRawChannel()),
+              clock,
               runs,
               ledger,
               stop,
@@ -89,13 +93,23 @@ final class RunbookTestRun {
           new RunbookTestServer.Player(
               id,
               handlers,
-              this::seen,
+              view -> {
+                // Time would go on being skipped until the result has arrived, and a child that was
+                // not waited for would take its next steps by chance.
+                if (view.id().equals(id) && view.state().ended() && !ended.getAndSet(true)) {
+                  clock.stop();
+                }
+                seen(view);
+              },
               () -> {
                 ledger.standsStill();
                 // Not in the thread that brings the server's answers.
                 var _ = CompletableFuture.runAsync(stop);
               }));
       Optional<RunOutcome> outcome = outcome(client, threads);
+      if (ended.getAndSet(true)) {
+        clock.goOn();
+      }
       if (ledger.stoodStill()) {
         // Who has spoken to a broken run would wait for its answer for most of a minute.
         threads.shutdownNow();
