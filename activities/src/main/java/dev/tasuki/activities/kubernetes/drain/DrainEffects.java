@@ -57,23 +57,16 @@ final class DrainEffects {
     List<PodDisruptionBudget> all = budgets.now();
     List<Text> lines = new ArrayList<>();
     for (Pod pod : pods) {
-      List<PodDisruptionBudget> covering =
-          all.stream().filter(budget -> Budgets.covers(budget, pod)).toList();
+      List<PodDisruptionBudget> covering = Budgets.askedFor(pod, all);
       if (covering.size() > 1) {
         lines.add(Text.of("drain.budgets", PodFields.nameOf(pod)));
-      } else if (covering.stream().anyMatch(DrainEffects::allowsNothing)) {
+      } else if (covering.stream().anyMatch(budget -> Budgets.refuses(budget, pod))) {
         lines.add(
             Text.of(
                 "drain.waits", PodFields.nameOf(pod), covering.getFirst().getMetadata().getName()));
       }
     }
     return lines;
-  }
-
-  static boolean allowsNothing(PodDisruptionBudget budget) {
-    Integer allowed =
-        budget.getStatus() == null ? null : budget.getStatus().getDisruptionsAllowed();
-    return allowed == null || allowed == 0;
   }
 
   private static Map<String, Long> byOwner(List<Pod> pods) {

@@ -59,22 +59,16 @@ final class DrainObstacles {
   }
 
   private Optional<String> budget(Pod pod) {
-    List<PodDisruptionBudget> covering =
-        budgets.stream().filter(budget -> Budgets.covers(budget, pod)).toList();
+    List<PodDisruptionBudget> covering = Budgets.askedFor(pod, budgets);
     if (covering.size() > 1) {
       return Optional.of("more than one budget covers it; fix the budgets");
     }
     return covering.stream()
-        .filter(DrainEffects::allowsNothing)
+        .filter(budget -> Budgets.refuses(budget, pod))
         .map(
             budget ->
-                "budget %s/%s allows no disruption now%s"
-                    .formatted(
-                        budget.getMetadata().getNamespace(),
-                        budget.getMetadata().getName(),
-                        "AlwaysAllow".equals(budget.getSpec().getUnhealthyPodEvictionPolicy())
-                            ? ", but of a pod that is not ready"
-                            : ""))
+                "budget %s/%s allows no disruption now"
+                    .formatted(budget.getMetadata().getNamespace(), budget.getMetadata().getName()))
         .findFirst();
   }
 
