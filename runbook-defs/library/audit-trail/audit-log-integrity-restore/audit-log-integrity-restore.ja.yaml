@@ -18,12 +18,10 @@ assert-1.message: >-
 finish-1.message: >-
   ログ ${steps.logs.files} 件とダイジェスト ${steps.signed.files} 件（1 日分は 24 件）に、削除や上書きの跡はありません。
   ID 指定で削除されたバージョンは痕跡が残らないため、aws cloudtrail validate-logs を実行し、レプリカを確認してください。
-finding.message: >-
-  ログ ${steps.logs.files} 件中 ${steps.logs.damaged} 件、ダイジェスト ${steps.signed.files} 件中 ${steps.signed.damaged} 件が削除または上書きされています。
-  最初は ${min(vars.times)} です。
-  旧バージョンの保持期間は ${steps.kept.expiry > 0 ? string(steps.kept.expiry) + " 日" : "無期限"}です。
-  実行するとその直前の内容に戻します。
-  先に実行者を特定し、compromised-identity-contain で止めてください。${vars.gone == 0 ? "" : "うち " + string(vars.gone) + " 件はバージョンが残っていないため、レプリカを確認してください。"}
+finding.fix: 削除・改ざんされたログを復元
+finding.cause: ログ ${steps.logs.files} 件中 ${steps.logs.damaged} 件、ダイジェスト ${steps.signed.files} 件中 ${steps.signed.damaged} 件が削除または上書きされています。最初は ${min(vars.times)} です。
+finding.evidence.0: '旧バージョンの保持期間は ${steps.kept.expiry > 0 ? string(steps.kept.expiry) + " 日" : "無期限"}です。'
+finding.advice: '実行するとその直前の内容に戻します。先に実行者を特定し、compromised-identity-contain で止めてください。${vars.gone == 0 ? "" : "うち " + string(vars.gone) + " 件はバージョンが残っていないため、レプリカを確認してください。"}'
 unrecoverable.message: >-
   ログ ${steps.logs.files} 件中 ${steps.logs.damaged} 件、ダイジェスト ${steps.signed.files} 件中 ${steps.signed.damaged} 件が削除されています。
   最初は ${min(vars.times)} です。削除マーカーしか残っていないため、このバケットからは復元できません。

@@ -63,11 +63,18 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${steps.logs.damaged} of ${counted(steps.logs.files, "log")} and ${steps.signed.damaged} of ${counted(steps.signed.files, "digest")}
-        were deleted or overwritten, the first at ${min(vars.times)}. Old versions expire after ${steps.kept.expiry > 0 ?
-        string(steps.kept.expiry) + " days" : "no set time"}. It would restore their earlier versions. Check who did it, and stop them first
-        with compromised-identity-contain.${vars.gone == 0 ? "" : " No version is left of " + string(vars.gone) + " of them; check replicas."}
+      fix: Restore the deleted or altered logs
+      finding:
+        object: CloudTrail
+        cause: >-
+          ${steps.logs.damaged} of ${counted(steps.logs.files, "log")} and ${steps.signed.damaged} of
+          ${counted(steps.signed.files, "digest")} were deleted or overwritten, the first at ${min(vars.times)}.
+        evidence:
+          - 'Old versions expire after ${steps.kept.expiry > 0 ? string(steps.kept.expiry) + " days" : "no set time"}.'
+        advice: >-
+          It would restore their earlier versions. Check who did it, and stop them first with
+          compromised-identity-contain.${vars.gone == 0 ? "" : " No version is left of " + string(vars.gone) + " of them; check
+          replicas."}
 
   # Change. An undo overwrites the copies again, when a responder orders it.
   - id: each

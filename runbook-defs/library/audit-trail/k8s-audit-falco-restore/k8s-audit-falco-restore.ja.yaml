@@ -10,7 +10,11 @@ parameters.namespace: Falco の Namespace
 parameters.falco: その DaemonSet
 named.message: tasuki.yml で ${target.name} の eks-name を設定してください。
 well.message: ログは有効で、Falco は ${steps.it.ready} 台のノードで稼働しています。ノードがそれより多い場合は ${params.namespace}/${params.falco} の nodeSelector と toleration を、アラートが届かない場合は falcosidekick を確認してください。
-finding.message: '無効なログ: ${listed(steps.it.off, "なし")}。${steps.it.wanted == 0 ? "Falco の Pod はありません" : "Ready の Falco の Pod: " + string(steps.it.ready) + " / " + string(steps.it.wanted)}。実行するとログを有効にし、Pod に異常があれば Falco を再起動します。誰の操作かを確認し、心当たりがなければ compromised-identity-contain を使ってください。クラスターへの変更: ${listed(steps.changes.changes, steps.changes.inWords.ja)}。'
+finding.fix: ${target.name} の監査を復旧
+finding.cause: ${target.name} の監査に欠落があります。
+finding.evidence.0: '無効なログ: ${listed(steps.it.off, "なし")}。'
+finding.evidence.1: '${steps.it.wanted == 0 ? "Falco の Pod はありません" : "Ready の Falco の Pod: " + string(steps.it.ready) + " / " + string(steps.it.wanted)}。'
+finding.advice: '実行するとログを有効にし、Pod に異常があれば Falco を再起動します。誰の操作かを確認し、心当たりがなければ compromised-identity-contain を使ってください。クラスターへの変更: ${listed(steps.changes.changes, steps.changes.inWords.ja)}。'
 before.evidence: 変更前のクラスターのログ設定
 enable.title: ログを有効化
 enable.gate: ${target.name} のログ ${steps.it.off.join(", ")} を有効にしますか？CloudWatch Logs の料金がかかります。

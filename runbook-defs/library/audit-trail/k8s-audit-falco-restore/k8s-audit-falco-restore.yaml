@@ -52,11 +52,18 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        Logs that are off: ${listed(steps.it.off, "none")}. ${steps.it.wanted == 0 ? "Falco has no pods here" : "Ready pods of Falco: " +
-        string(steps.it.ready) + " of " + string(steps.it.wanted)}. It would switch those logs on, and restart Falco if pods fail. Check who
-        did this; if nobody on your team did, use compromised-identity-contain. Changes of the cluster: ${listed(steps.changes.changes,
-        steps.changes.inWords.en)}.
+      fix: Restore the auditing of ${target.name}
+      finding:
+        object: ${target.name}
+        cause: The auditing of ${target.name} has a gap.
+        evidence:
+          - 'Logs that are off: ${listed(steps.it.off, "none")}.'
+          - >-
+            ${steps.it.wanted == 0 ? "Falco has no pods here" : "Ready pods of Falco: " + string(steps.it.ready) + " of " +
+            string(steps.it.wanted)}.
+        advice: >-
+          It would switch those logs on, and restart Falco if pods fail. Check who did this; if nobody on your team did, use
+          compromised-identity-contain. Changes of the cluster: ${listed(steps.changes.changes, steps.changes.inWords.en)}.
 
 protect:
   - id: before

@@ -9,10 +9,9 @@ parameters.region: リージョン。空なら対象のリージョン
 mappings.evidence: 変更前のイベントソース
 one.message: ${params.name} には、バッチを無制限に再試行するストリームが ${size(steps.mappings.endless)} 個あります。1 個の場合だけ使えます。
 noted.message: 読み飛ばしたレコードが記録されません。先にマッピング ${vars.mapping.uuid} に失敗時の送信先を設定してください。
-finding.message: >-
-  ${params.name} は ${vars.stream} の処理が遅れています（${steps.behind.found ? string(int(steps.behind.millis) / 1000) + " 秒" : "遅延時間は不明"}）。
-  実行すると、4 回失敗したレコードを読み飛ばし、${vars.destination} に通知します。
-  ログを確認してください。全レコードが失敗している場合は、すべて読み飛ばされます。
+finding.fix: ${params.name} で失敗し続けるレコードを読み飛ばす
+finding.cause: '${params.name} は ${vars.stream} の処理が遅れています（${steps.behind.found ? string(int(steps.behind.millis) / 1000) + " 秒" : "遅延時間は不明"}）。'
+finding.advice: 実行すると、4 回失敗したレコードを読み飛ばし、${vars.destination} に通知します。ログを確認してください。全レコードが失敗している場合は、すべて読み飛ばされます。
 skip.title: 失敗したバッチを分割し、再試行を 3 回に制限
 skip.gate: >-
   ${params.name} で、4 回失敗した ${vars.stream} のレコードを読み飛ばしますか？通知先は ${vars.destination} です。

@@ -35,10 +35,15 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${params.name} is ${steps.behind.found ? string(int(steps.behind.millis) / 1000) + " s" : "an unknown time"} behind
-        ${vars.stream}. It would have Lambda skip records that fail four times, and report them to ${vars.destination}.
-        Check its log: if all records fail, all would be skipped.
+      fix: Let ${params.name} skip records that always fail
+      finding:
+        object: ${params.name}
+        cause: >-
+          ${params.name} is ${steps.behind.found ? string(int(steps.behind.millis) / 1000) + " s" : "an unknown time"} behind
+          ${vars.stream}.
+        advice: >-
+          It would have Lambda skip records that fail four times, and report them to ${vars.destination}. Check its log: if all
+          records fail, all would be skipped.
   - id: skip
     title: Split failed batches, and give up after three retries
     gate: >-

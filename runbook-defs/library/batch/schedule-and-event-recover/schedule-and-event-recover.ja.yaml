@@ -21,10 +21,9 @@ finish-1.message: >-
   ${params.name} は ${steps.source.status} です（${listed(steps.source.detail, "理由の記載なし")}）。
   ${{"rule": "ターゲットとその権限、DLQ を確認し、直ったら replayFrom を指定してください", "pipe": "ソース、フィルター、ログを確認してください", "execution": "redrive できません。
   必要なら同じ入力で新しく実行してください", "schedule": "無効なら手動で有効にし、ロールを確認して、実行されなかった処理を実行してください"}[params.kind]}。
-finding.message: >-
-  ${params.name} は ${steps.source.status} です（${listed(steps.source.detail, "理由の記載なし")}）。
-  実行すると${steps.source.stopped ? "再開します" : "状態は変更しません"}${params.replayFrom.hasValue() ? "（イベントも再送します）" : ""}。
-  停止させた人や原因と、それが解消しているかを確認してください。
+finding.fix: '${params.name} ${steps.source.stopped ? "を再開" : "のイベントを再送"}'
+finding.cause: ${params.name} は ${steps.source.status} です（${listed(steps.source.detail, "理由の記載なし")}）。
+finding.advice: '実行すると${steps.source.stopped ? "再開します" : "状態は変更しません"}${params.replayFrom.hasValue() ? "（イベントも再送します）" : ""}。停止させた人や原因と、それが解消しているかを確認してください。'
 resume.title: 再開
 resume.gate: >-
   ${params.name} を再開しますか？

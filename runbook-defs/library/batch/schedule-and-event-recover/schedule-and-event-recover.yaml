@@ -69,10 +69,13 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${params.name} is ${steps.source.status} (${listed(steps.source.detail, "AWS gives no reason")}). It would
-        ${steps.source.stopped ? "make it run again" : "leave that"}${params.replayFrom.hasValue() ? ", and replay its events" : ""}.
-        Check who or what stopped it, and whether that cause is gone.
+      fix: '${steps.source.stopped ? "Restart" : "Replay the events of"} ${params.name}'
+      finding:
+        object: ${params.name}
+        cause: ${params.name} is ${steps.source.status} (${listed(steps.source.detail, "AWS gives no reason")}).
+        advice: >-
+          It would ${steps.source.stopped ? "make it run again" : "leave that"}${params.replayFrom.hasValue() ? ", and replay its
+          events" : ""}. Check who or what stopped it, and whether that cause is gone.
 
   # Change.
   - id: resume

@@ -15,6 +15,7 @@ aborted.message: ${params.rollout} の更新は中止済みです。Git でリ�
 promoted.message: ${params.rollout} には進行中の更新がないか、戻せる安定版がありません。Git で revert するか、kubectl argo rollouts undo を使ってください。
 stable.title: 安定版が残っているか確認
 kept.message: ${params.rollout} の安定版の ReplicaSet がありません。Git でリリースを revert してください。
+finding.fix: ${params.rollout} の更新を中止
 finding.message: >-
   ${params.rollout} では新バージョン（${listed(steps.rollout.images, "workloadRef で指定")}）の Pod が ${steps.rollout.updated} 個、
   安定版の Ready な Pod が ${steps.stable.ready[0]} 個動いています（必要数 ${steps.rollout.wanted}）。実行すると更新を中止します。

@@ -54,6 +54,7 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Abort the update of ${params.rollout}
       message: >-
         ${params.rollout} runs ${counted(steps.rollout.updated, "pod")} of the new version (${listed(steps.rollout.images, "of a
         workloadRef")}), and ${counted(steps.stable.ready[0], "Ready pod")} of the stable one, of ${steps.rollout.wanted} wanted. It would

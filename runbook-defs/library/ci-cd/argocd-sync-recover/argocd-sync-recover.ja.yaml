@@ -15,11 +15,15 @@ parameters.steady: 1m 未満なら、障害の解消を待つ時間は 15 分で
 limits.maxPruned: 1 回の同期で削除するオブジェクト数の上限
 well.message: ${params.application} は同期済みか、同期の開始から ${params.patience} 未満です。
 byHand.message: '${params.application} は再同期しても解決しません。Argo CD のメッセージ: ${listed(vars.app.errors + [vars.app.says], "なし")}。リポジトリとクラスターの認証情報、マニフェストを確認してください。変更不可のフィールドはオブジェクトの再作成が必要です。'
-findingRepo.message: Argo CD が ${params.application} を比較できません（${vars.app.errors[0]}）。実行すると argocd-repo-server を再起動します。メモリ不足でないか、Git が応答するかを確認してください。
+findingRepo.fix: argocd-repo-server を再起動
+findingRepo.cause: Argo CD が ${params.application} を比較できません（${vars.app.errors[0]}）。
+findingRepo.advice: 実行すると argocd-repo-server を再起動します。メモリ不足でないか、Git が応答するかを確認してください。
 pausedByTasuki.message: ${params.application} の自動同期は Tasuki が停止しています。Git から障害の原因がなくなると再開されます。
 notPaused.message: ${params.application} の自動同期は停止されています。同期すると、ロールバックしたリリースが戻るおそれがあります。
 mayPrune.message: '数が多いかデータを持つ可能性があるため、次の削除は手動で行ってください: ${vars.app.surplus.join(", ")}。'
-finding.message: '${params.application} は ${vars.app.sync} です。前回の同期: ${listed(vars.app.says, "なし")}。実行すると ${vars.wanted} に同期します。意図的な変更があっても、次のオブジェクトは上書きされます: ${listed(vars.app.differing, "なし")}。Git にないもの: ${listed(vars.app.surplus, "なし")}。'
+finding.fix: ${params.application} を同期
+finding.cause: '${params.application} は ${vars.app.sync} です。'
+finding.advice: '実行すると ${vars.wanted} に同期します。意図的な変更があっても、次のオブジェクトは上書きされます: ${listed(vars.app.differing, "なし")}。Git にないもの: ${listed(vars.app.surplus, "なし")}。前回の同期: ${listed(vars.app.says, "なし")}。'
 before.evidence: 変更前の Application
 repo.title: repo server を再起動
 repo.gate: argocd-repo-server を再起動しますか？

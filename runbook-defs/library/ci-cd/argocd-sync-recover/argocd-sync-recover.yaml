@@ -58,9 +58,11 @@ decide:
     when: run.mode == "diagnose" && vars.repoDown
     finish:
       outcome: done
-      message: >-
-        Argo CD cannot compare ${params.application}: ${vars.app.errors[0]}. It would restart argocd-repo-server. Check
-        whether that runs out of memory, and whether Git answers.
+      fix: Restart argocd-repo-server
+      finding:
+        object: Application/${params.application}
+        cause: 'Argo CD cannot compare ${params.application}: ${vars.app.errors[0]}.'
+        advice: It would restart argocd-repo-server. Check whether that runs out of memory, and whether Git answers.
   - id: pausedByTasuki
     when: "!vars.repoDown && vars.app.paused && vars.app.pausedByTasuki"
     finish:
@@ -80,10 +82,14 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${params.application} is ${vars.app.sync}. It would sync it to ${vars.wanted}. That overwrites these objects, also if someone
-        changed them on purpose: ${listed(vars.app.differing, "none")}. No longer in Git: ${listed(vars.app.surplus, "nothing")}.
-        Its last sync: ${listed(vars.app.says, "none")}
+      fix: Sync ${params.application}
+      finding:
+        object: Application/${params.application}
+        cause: ${params.application} is ${vars.app.sync}.
+        advice: >-
+          It would sync it to ${vars.wanted}. That overwrites these objects, also if someone changed them on purpose:
+          ${listed(vars.app.differing, "none")}. No longer in Git: ${listed(vars.app.surplus, "nothing")}. Its last sync:
+          ${listed(vars.app.says, "none")}
 
 protect:
   - id: before

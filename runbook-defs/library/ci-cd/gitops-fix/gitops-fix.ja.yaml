@@ -17,9 +17,10 @@ why.title: 原因を診断
 nothing.message: コミットで修正できる原因は見つかりませんでした。
 trace.title: 原因のコミットと Git での修正方法を特定
 trace.evidence: 原因のコミットと修正の計画
-byHand.message: ${vars.cause.summary.ja}${steps.trace.origin.ja}${steps.trace.note.ja}
+byHand.message: ${steps.trace.origin.ja}${steps.trace.note.ja}
 before.title: ワークロード、Pod、リリース履歴を確認
-finding.message: ${vars.cause.summary.ja}${steps.trace.origin.ja}実行すると、${vars.fix.repository} の ${vars.fix.base} へのプルリクエストで修正します。${steps.trace.note.ja}
+finding.fix: ${vars.object} を Git で修正
+finding.message: ${steps.trace.origin.ja}実行すると、${vars.fix.repository} の ${vars.fix.base} へのプルリクエストで修正します。${steps.trace.note.ja}
 form.title: 値を確認
 form.text: ${vars.fix.file} の ${vars.fix.field} の値は候補であり、記録された以前の値ではありません。確認し、必要なら修正してください。
 form.fields.value: 設定する値

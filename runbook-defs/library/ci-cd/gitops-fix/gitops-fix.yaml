@@ -57,7 +57,7 @@ preflight:
 decide:
   - id: byHand
     when: steps.trace.way != "git"
-    finish: { outcome: handed-over, message: "${vars.cause.summary.en} ${steps.trace.origin.en} ${steps.trace.note.en}" }
+    finish: { outcome: handed-over, finding: true, message: "${steps.trace.origin.en} ${steps.trace.note.en}" }
   - set:
       fix: steps.trace.fix
       deployer: steps.trace.deployer
@@ -78,7 +78,12 @@ decide:
     with: { images: "${steps.before.images.orValue([])}", forwardOnly: "${steps.before.forwardOnly.orValue(false)}" }
   - id: finding
     when: run.mode == "diagnose"
-    finish: { outcome: done, message: "${vars.cause.summary.en} ${steps.trace.origin.en} This run would fix it by a pull request to ${vars.fix.base} of ${vars.fix.repository}. ${steps.trace.note.en}" }
+    finish:
+      outcome: done
+      fix: Fix ${vars.object} in Git
+      finding: true
+      message: >-
+        ${steps.trace.origin.en} This run would fix it by a pull request to ${vars.fix.base} of ${vars.fix.repository}. ${steps.trace.note.en}
 
 act:
   - id: form

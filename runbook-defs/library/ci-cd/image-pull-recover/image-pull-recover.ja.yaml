@@ -16,13 +16,13 @@ before.evidence: 変更前の Deployment
 same.message: ${vars.name} のイメージは Pod ${vars.fault.pod} のものと異なります。ロールアウトを待ってください。
 pin.title: イメージを設定
 pin.gate: >-
-  ${vars.name} を存在するイメージに変更しますか？${steps.pods.wanted} を ${vars.image} に置き換えます。すべての Pod が入れ替わります。影響を受ける稼働中の Pod: ${steps.app.available} 個。新しい Pod の事前確認はなく、更新戦略で維持されるのは ${steps.app.kept} 個です。
+  ${vars.name} ${params.image.hasValue() ? "のイメージを変更" : "を稼働中のイメージに固定"}しますか？${params.image.hasValue() ? "" : "タグがレジストリから消えているため、Pod が現在動かしているダイジェストを指定します。"}すべての Pod が入れ替わります。影響を受ける稼働中の Pod: ${steps.app.available} 個。新しい Pod の事前確認はなく、更新戦略で維持されるのは ${steps.app.kept} 個です。${steps.pods.wanted} を ${vars.image} に置き換えます。
 unpin.title: 実行前のリビジョンに戻す
 why.title: 原因を診断
 trace.title: Git で修正できるか確認
 inGit.fix: '${vars.name} を Git で修正'
 byHand.message: 'ワークロードの定義元に設定できるイメージ: ${listed(vars.image, "不明")}。'
-finding.fix: '${vars.name} を存在するイメージに変更'
+finding.fix: '${vars.name} ${params.image.hasValue() ? "のイメージを変更" : "を稼働中のイメージに固定"}'
 finding.message: 実行すると ${vars.image} を設定します。誰がタグを削除したかと、リポジトリのライフサイクルポリシーがダイジェストも削除していないかを確認してください。
 pinned.message: >-
   ${vars.name} の Pod は ${vars.image} で正常です。${steps.harm.summary.ja}イメージを Git にも反映してください。

@@ -96,7 +96,7 @@ decide:
   - id: finding
     when: run.mode == "diagnose"
     finish:
-      fix: 'Give ${vars.name} an image that exists'
+      fix: '${params.image.hasValue() ? "Change the image of" : "Pin the running image of"} ${vars.name}'
       outcome: done
       finding: true
       message: >-
@@ -119,9 +119,11 @@ act:
       - id: pin
         title: Set the image
         gate: >-
-          Give ${vars.name} an image that exists? It gets ${vars.image} instead of ${steps.pods.wanted}.
+          ${params.image.hasValue() ? "Change the image of" : "Pin the running image of"} ${vars.name}?
+          ${params.image.hasValue() ? "" : "Its tag is gone from the registry, so it gets the digest that its pods still run."}
           All its pods are replaced. Serving pods at stake:
           ${steps.app.available}. No fresh pod is tried first; its rollout strategy alone keeps ${steps.app.kept} available.
+          It gets ${vars.image} instead of ${steps.pods.wanted}.
         guards:
           - workload-may-roll: { namespace: "${params.namespace}", workload: "${vars.name}", revision: "${vars.release.revision}",
                                  downtime: "${params.downtime}" }

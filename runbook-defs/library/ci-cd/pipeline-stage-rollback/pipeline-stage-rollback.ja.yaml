@@ -13,6 +13,7 @@ history.title: ${params.stage} で成功した実行を確認
 already.message: ${params.stage} はロールバック済みです。さらに戻すには toExecution を指定してください。
 idle.message: ${params.stage} は実行 ${steps.stage.execution} を処理中です。完了を待つか、停止してください。
 known.message: '${steps.history.cut ? "直近 50 件の実行だけを確認しました。" : ""}${params.stage} で成功した過去の実行がないか、指定された実行は成功していません。'
+finding.fix: ステージ ${params.stage} をロールバック
 finding.message: >-
   ${params.stage} の直近の実行は ${steps.stage.execution} で、${steps.stage.status == "Succeeded" ? "成功しています" : "成功していません"}。
   実行すると ${vars.to.at} の ${vars.to.id}（${listed(vars.to.commits, "ソースリビジョンの記録なし")}）を再デプロイします。

@@ -55,6 +55,7 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Roll back the stage ${params.stage}
       message: >-
         ${params.stage} last ran the execution ${steps.stage.execution}, which ${steps.stage.status == "Succeeded" ? "succeeded" : "did not
         succeed"}. It would deploy ${vars.to.id} of ${vars.to.at} again (${listed(vars.to.commits, "no source revision is recorded")}).

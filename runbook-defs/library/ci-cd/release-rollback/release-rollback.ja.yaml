@@ -26,7 +26,7 @@ parameters.urgent: Argo CD 管理下で、Git を待たずに自動同期を止�
 trace.title: 原因のコミットと、切り戻しを元に戻すコントローラーを確認
 inGit.fix: '${vars.name} を Git で修正'
 inGit.message: '${params.urgent ? "一時停止は維持されないため、Git で修正する必要があります。" : ""}'
-elsewhere.message: ${vars.name} をクラスター上で切り戻しても維持されません。${vars.note.ja}${steps.why.finding.ja}
+elsewhere.message: ${vars.name} をクラスター上で切り戻しても維持されません。${vars.note.ja}
 known.message: >-
   ${vars.name}
   の戻し先を決められません。リビジョンが残っていないか一度も稼働していない、直前の変更が切り戻しか同期の失敗である、または障害を持ち込んだ同期が不明です。

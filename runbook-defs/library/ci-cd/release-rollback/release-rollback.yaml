@@ -108,7 +108,7 @@ decide:
                       workload: '${params.workload.startsWith("Application/") ? "" : vars.name}' } }
   - id: elsewhere
     when: 'vars.way == "corrected" && vars.blamed || (vars.byArgo ? !steps.trace.deployer.pauseHolds.orValue(false) : vars.way != "direct")'
-    finish: { outcome: handed-over, message: "A rollback of ${vars.name} in the cluster would not stay. ${vars.note.en} ${steps.why.finding.en}" }
+    finish: { outcome: handed-over, finding: true, message: "A rollback of ${vars.name} in the cluster would not stay. ${vars.note.en}" }
   - id: known
     assert: >-
       vars.byArgo ? vars.to >= 0 && vars.named == params.argoId.hasValue() : vars.to > 0 && !params.argoId.hasValue()

@@ -11,7 +11,9 @@ parameters.bypass: Webhook の障害中はリクエストを検査なしで通�
 parameters.period: バイパスの最長時間
 parameters.restart: 背後の Deployment を再起動する
 well.message: failurePolicy が Fail で失敗している Webhook は見つかりません。エラーに名前が出ている場合は webhook に指定してください。
-finding.message: Webhook ${vars.hook.name} がリクエストを拒否しています（${listed(vars.hook.error, "応答するものがありません")}）。実行すると Deployment（${listed(vars.hook.deployment, "見つかりません")}、Ready の Pod は ${vars.hook.ready} 個）を再起動します。Deployment がない場合や Webhook が自身の Pod を妨げる場合は bypass を指定してください。何を強制している Webhook か、x509 エラーなら証明書と caBundle を確認してください。
+finding.fix: 'Webhook ${vars.hook.name} を${params.bypass ? "迂回" : "再起動"}'
+finding.cause: Webhook ${vars.hook.name} がリクエストを拒否しています（${listed(vars.hook.error, "応答するものがありません")}）。
+finding.advice: 実行すると Deployment（${listed(vars.hook.deployment, "見つかりません")}、Ready の Pod は ${vars.hook.ready} 個）を再起動します。Deployment がない場合や Webhook が自身の Pod を妨げる場合は bypass を指定してください。何を強制している Webhook か、x509 エラーなら証明書と caBundle を確認してください。
 something.message: ${vars.hook.name} には再起動する Deployment がありません。bypass を指定するか、提供元を修復してください。
 before.evidence: 変更前に拒否されたリクエスト
 openValidating.title: Validating Webhook の失敗を無視

@@ -42,10 +42,14 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        The webhook ${vars.hook.name} refuses requests: ${listed(vars.hook.error, "nothing serves it")}. It would restart its Deployment
-        (${listed(vars.hook.deployment, "none was found")}; ${counted(vars.hook.ready, "Ready pod")}). Without one, or if it blocks its own
-        pods, specify "bypass". Check what it enforces, and for an x509 error, its certificate and caBundle.
+      fix: '${params.bypass ? "Bypass" : "Restart"} the webhook ${vars.hook.name}'
+      finding:
+        object: ${vars.hook.name}
+        cause: 'The webhook ${vars.hook.name} refuses requests: ${listed(vars.hook.error, "nothing serves it")}.'
+        advice: >-
+          It would restart its Deployment (${listed(vars.hook.deployment, "none was found")}; ${counted(vars.hook.ready, "Ready
+          pod")}). Without one, or if it blocks its own pods, specify "bypass". Check what it enforces, and for an x509 error, its
+          certificate and caBundle.
   - id: something
     assert: vars.restart || params.bypass
     message: No Deployment of ${vars.hook.name} is to be restarted. Specify "bypass", or fix what serves it.

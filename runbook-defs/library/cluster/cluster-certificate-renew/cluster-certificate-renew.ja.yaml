@@ -15,7 +15,9 @@ approve.title: kubelet の要求を承認
 approve.gate: ${vars.place[1]} の kubelet にサーバー証明書を発行しますか？
 signed.title: 要求への署名を確認
 served.title: ホストが新しい証明書を返すことを確認
-finding.message: ${params.certificate} は更新時期を過ぎています（期限 ${listed(steps.it.ends, "不明")}、${steps.it.says}${steps.it.request}）。実行すると cert-manager に更新させるか、ノードの場合はこの要求を承認します。自動で行われなかった理由を確認してください。
+finding.fix: ${params.certificate} を更新
+finding.cause: ${params.certificate} は更新時期を過ぎています（期限 ${listed(steps.it.ends, "不明")}、${steps.it.says}${steps.it.request}）。
+finding.advice: 実行すると cert-manager に更新させるか、ノードの場合はこの要求を承認します。自動で行われなかった理由を確認してください。
 renew.gate: ${params.certificate} を再発行しますか？発行元のレート制限に計上されます。
 signed.status: '${result.signed ? "署名されました" : "署名者はまだ証明書を発行していません"}'
 served.status: '${result.serial == "" ? "証明書を取得できません: " + result.error : "ホストの証明書の有効期限: " + string(result.notAfter)}'

@@ -82,9 +82,12 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${params.certificate} is overdue (expiry: ${listed(steps.it.ends, "unknown")}): ${steps.it.says}${steps.it.request}. It would
-        have cert-manager renew it, or for a node approve that request. Check why that did not happen by itself.
+      fix: Renew ${params.certificate}
+      finding:
+        object: ${params.certificate}
+        cause: >-
+          ${params.certificate} is overdue (expiry: ${listed(steps.it.ends, "unknown")}): ${steps.it.says}${steps.it.request}.
+        advice: It would have cert-manager renew it, or for a node approve that request. Check why that did not happen by itself.
 
 protect:
   - id: before

@@ -12,7 +12,7 @@ parameters.workload: "Namespace が分からないワークロード。例: Serv
 api.title: API サーバーの状態を確認
 apiFails.message: 'API サーバーが正常ではありません: ${listed(steps.api.failed, "応答なし")}。'
 ofWorkload.title: ${params.workload} の原因を診断
-workloadFound.message: ${params.workload} は ${vars.namespaces[0]} にあります。${steps.ofWorkload.finding.ja}
+workloadFound.message: ${params.workload} は ${vars.namespaces[0]} にあります。
 nodes.title: ノードの読み取り
 stranger.message: ${params.node} は ${target.name} のノードではないか、すでに削除されています。
 pods.title: 失敗中・待機中の Pod を確認
@@ -20,11 +20,14 @@ events.title: ノードの警告を確認
 why.title: 最初の Pod の原因を診断
 aws.title: インスタンスについて CloudTrail と AWS Health を確認
 nodeDown.fix: 'ノード ${steps.nodes.down[0]} を置き換え'
-nodeDown.message: ${vars.finding.ja}
-nodeFaulty.message: ${vars.finding.ja}
-podFails.message: ${vars.finding.ja}
-nodeQuiet.message: ${vars.finding.ja}アラートの内容は Kubernetes からは確認できません。続く場合はノードを退役させてください。
-quiet.message: ${vars.finding.ja}原因は見つかりませんでしたが、正常とは限りません。
+nodeDown.cause: ノード ${steps.nodes.down[0]} は Ready ではありません。
+nodeDown.evidence.0: ${vars.seen.ja}
+nodeFaulty.fix: ノード ${vars.node} を退役
+nodeFaulty.cause: ノード ${vars.node} が異常を報告しています。
+nodeFaulty.evidence.0: ${vars.seen.ja}
+podFails.message: ${vars.seen.ja}
+nodeQuiet.message: ${vars.seen.ja}アラートの内容は Kubernetes からは確認できません。続く場合はノードを退役させてください。
+quiet.message: ${vars.seen.ja}原因は見つかりませんでしたが、正常とは限りません。
 words:
   No namespace has {0}.: "{0} はどの Namespace にもありません。"
   "{0} was not diagnosed: {1} namespaces have one.": "{0} は {1} 個の Namespace にあるため、診断していません。"

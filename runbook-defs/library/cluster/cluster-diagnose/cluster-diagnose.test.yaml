@@ -29,7 +29,7 @@ cases:
     answers:
       asService: { items: [{ namespace: shop, name: api }] }
       ofWorkload: { finding: { en: Its selector matches no pod. } }
-    expect: { outcome: handed-over, message: Service/api is in shop. Its selector matches no pod., states: { workloadFound: done } }
+    expect: { outcome: handed-over, message: Its selector matches no pod. Service/api is in shop., states: { workloadFound: done } }
   - name: of two Deployments with one name neither is chosen
     params: { workload: Deployment/api }
     answers: { asDeployment: { items: [{ namespace: shop, name: api }, { namespace: test, name: api }] } }
@@ -40,7 +40,7 @@ cases:
     expect: { outcome: handed-over, message: No namespace has Pod/istiod-1. No node of 2 }
   - name: a node is found by its address, and a quiet one is no all-clear
     params: { node: 10.0.1.17 }
-    expect: { outcome: handed-over, ran: [], message: "n1 is Ready and reports no fault. There was no warning about a node in the last hour. Pods that are not Ready: 0 of 1. No cause was found in AWS for i-1. Kubernetes does not see" }
+    expect: { outcome: handed-over, ran: [], message: "No cause was found in AWS for i-1. n1 is Ready and reports no fault. There was no warning about a node in the last hour. Pods that are not Ready: 0 of 1. Kubernetes does not see" }
   - name: a quiet cluster is no all-clear
     expect: { outcome: handed-over, message: "No node of 2 reports a fault." }
   - name: a machine outside the cluster is left alone
@@ -62,4 +62,4 @@ cases:
     answers:
       pods: { items: [{ namespace: a, name: api-1, ready: false }, { namespace: kube-system, name: coredns-1, ready: false }] }
       why: { finding: { en: CoreDNS crashes. }, causes: [{ kind: crash, related: true }] }
-    expect: { outcome: handed-over, message: "2 of 2. CoreDNS crashes.", states: { podFails: done } }
+    expect: { outcome: handed-over, message: "CoreDNS crashes. No node of 2 reports a fault.", states: { podFails: done } }

@@ -44,7 +44,7 @@ preflight:
         action: kubernetes.diagnose
         with: { namespace: "${vars.namespaces[0]}", of: "${params.workload}" }
       - id: workloadFound
-        finish: { outcome: handed-over, message: "${params.workload} is in ${vars.namespaces[0]}. ${steps.ofWorkload.finding.en}",
+        finish: { outcome: handed-over, finding: true, message: "${params.workload} is in ${vars.namespaces[0]}.",
                   next: workload-diagnose, with: { namespace: "${vars.namespaces[0]}", workload: "${params.workload}" } }
   - id: nodes
     title: Read the nodes
@@ -104,24 +104,33 @@ decide:
         translated(size(steps.events.newest) > 0 ? fill("Warnings of the last hour: {0}.", steps.events.newest.join(", "))
         : "There was no warning about a node in the last hour.")
       pods: 'translated(fill("Pods that are not Ready: {0} of {1}.", steps.pods.failing, steps.pods.count))'
-      causes: '[steps.why.finding, steps.aws.finding].filter(f, f.hasValue()).map(f, f.value())'
-  - set: { found: 'vars.workload.map(w, w.en) + [vars.nodes.en, vars.events.en, vars.pods.en] + vars.causes.map(f, f.en)',
-           foundJa: 'vars.workload.map(w, w.ja) + [vars.nodes.ja, vars.events.ja, vars.pods.ja] + vars.causes.map(f, f.ja)' }
-  - set: { finding: '{"en": vars.found.join(" "), "ja": vars.foundJa.join("")}' }
+  - set:
+      seen: >-
+        {"en": (vars.workload.map(w, w.en) + [vars.nodes.en, vars.events.en, vars.pods.en]).join(" "),
+        "ja": (vars.workload.map(w, w.ja) + [vars.nodes.ja, vars.events.ja, vars.pods.ja]).join("")}
   - id: nodeDown
     when: size(steps.nodes.down) > 0
-    finish: { fix: 'Replace the node ${steps.nodes.down[0]}',
-              outcome: handed-over, message: "${vars.finding.en}", next: node-replace, with: { node: "${steps.nodes.down[0]}" } }
+    finish:
+      outcome: handed-over
+      fix: Replace the node ${steps.nodes.down[0]}
+      finding: { object: "Node/${steps.nodes.down[0]}", cause: "The node ${steps.nodes.down[0]} is not Ready.", evidence: ["${vars.seen.en}"] }
+      next: node-replace
+      with: { node: "${steps.nodes.down[0]}" }
   - id: nodeFaulty
     when: vars.node != "" && size(steps.nodes.faults) > 0
-    finish: { outcome: handed-over, message: "${vars.finding.en}", next: node-retire, with: { node: "${vars.node}" } }
+    finish:
+      outcome: handed-over
+      fix: Retire the node ${vars.node}
+      finding: { object: "Node/${vars.node}", cause: "The node ${vars.node} reports a fault.", evidence: ["${vars.seen.en}"] }
+      next: node-retire
+      with: { node: "${vars.node}" }
   - id: podFails
     when: steps.why.causes.orValue([]).exists(c, c.related)
-    finish: { outcome: handed-over, message: "${vars.finding.en}", next: workload-diagnose,
+    finish: { outcome: handed-over, finding: true, message: "${vars.seen.en}", next: workload-diagnose,
               with: { namespace: "${steps.pods.first[0]}", workload: "Pod/${steps.pods.first[1]}" } }
   - id: nodeQuiet
     when: vars.node != ""
-    finish: { outcome: handed-over, next: node-retire, with: { node: "${vars.node}" },
-              message: "${vars.finding.en} Kubernetes does not see what the alert reports. If it goes on, retire the node." }
+    finish: { outcome: handed-over, next: node-retire, with: { node: "${vars.node}" }, finding: true,
+              message: "${vars.seen.en} Kubernetes does not see what the alert reports. If it goes on, retire the node." }
   - id: quiet
-    finish: { outcome: handed-over, message: "${vars.finding.en} No cause was found, which is not an all-clear." }
+    finish: { outcome: handed-over, finding: true, message: "${vars.seen.en} No cause was found, which is not an all-clear." }

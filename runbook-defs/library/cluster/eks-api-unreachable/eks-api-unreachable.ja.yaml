@@ -22,10 +22,11 @@ finish-1.message: >-
   許可中のパブリックネットワーク: ${listed(steps.api.admitted, "なし")}。
   締め出されている場合は networks か rescueRole を指定してください。
   それ以外は Webhook・APIService・高負荷なクライアントを、KubeletDown の場合は Prometheus からノードへの到達性を確認してください。
-findingKey.message: >-
-  キー ${steps.api.key} が${steps.api.keyState == "Disabled" ? "無効" : "削除予定"}のため API サーバーは起動できません。現在 API は${steps.api.inWords.ja}。
-  実行するとキーを有効化します。
-  変更者と理由を確認してください: ${steps.changes.inWords.ja}。
+findingKey.fix: ${target.eks} のキーを有効化
+findingKey.cause: 'キー ${steps.api.key} が${steps.api.keyState == "Disabled" ? "無効" : "削除予定"}のため API サーバーは起動できません。'
+findingKey.evidence.0: 現在 API は${steps.api.inWords.ja}。
+findingKey.advice: '実行するとキーを有効化します。変更者と理由を確認してください: ${steps.changes.inWords.ja}。'
+finding.fix: ${target.eks} のサポートケースを起票
 finding.message: >-
   ${target.eks} の API は${steps.api.inWords.ja}。EKS 上の状態は ${steps.api.status.lowerAscii()} です。
   AWS が報告している問題: ${listed(steps.api.issues + steps.around.awsIssues, "確認できたものはなし")}。
@@ -42,10 +43,8 @@ finish-2.message: >-
   Tasuki では修復できない原因です。サポートケース: ${steps.support.caseId.orValue("未起票のため、起票してください")}。
   稼働中の Pod は動き続けます。クラスターのセキュリティグループとサブネットを確認してください。利用者に影響があれば multi-cluster-traffic-failover を使ってください。
 support.title: AWS サポートにケースを起票
-findingAccess.message: >-
-  API は${steps.api.inWords.ja}。許可中のパブリックネットワーク: ${listed(steps.api.admitted, "なし")}。
-  実行時に${size(steps.api.lockedOut) > 0 ? "追加するネットワーク: " + steps.api.lockedOut.join(", ") : "追加するネットワークはありません"}${
-  params.rescueRole.optMap(role, "。一時的に権限を付与するロール: " + role).orValue("")}。
-  意図的な遮断でないか確認してください。直近の変更: ${steps.changes.inWords.ja}。
+findingAccess.fix: ${target.eks} の API へのアクセスを復旧
+findingAccess.cause: 'API は${steps.api.inWords.ja}。許可中のパブリックネットワーク: ${listed(steps.api.admitted, "なし")}。'
+findingAccess.advice: '実行時に${size(steps.api.lockedOut) > 0 ? "追加するネットワーク: " + steps.api.lockedOut.join(", ") : "追加するネットワークはありません"}${ params.rescueRole.optMap(role, "。一時的に権限を付与するロール: " + role).orValue("")}。意図的な遮断でないか確認してください。直近の変更: ${steps.changes.inWords.ja}。'
 ready.status: '${result.reachable ? "API の失敗しているチェック: " + listed(result.failed, "なし") : "API が応答しません"}'
 verified.message: API は ${params.steady} の間 Tasuki に応答しました。ほかのネットワークやユーザーからのアクセスはテストしていません。

@@ -58,25 +58,34 @@ decide:
     when: run.mode == "diagnose" && steps.api.keyOff
     finish:
       outcome: done
-      message: >-
-        The key ${steps.api.key} is ${steps.api.keyState == "Disabled" ? "disabled" : "scheduled for deletion"}, so no
-        API server can start. At present the API ${steps.api.inWords.en}. It would enable the key. Check who changed it,
-        and why. Last change: ${steps.changes.inWords.en}.
+      fix: Enable the key of ${target.eks}
+      finding:
+        object: ${target.eks}
+        cause: >-
+          The key ${steps.api.key} is ${steps.api.keyState == "Disabled" ? "disabled" : "scheduled for deletion"}, so no API
+          server can start.
+        evidence:
+          - At present the API ${steps.api.inWords.en}.
+        advice: 'It would enable the key. Check who changed it, and why. Last change: ${steps.changes.inWords.en}.'
   - assert: vars.fixable || steps.api.readyz != "denied"
     message: The API refuses Tasuki's identity. Specify "rescueRole", and fix the access entries or aws-auth with it.
   - id: findingAccess
     when: run.mode == "diagnose" && vars.access
     finish:
       outcome: done
-      message: >-
-        The API ${steps.api.inWords.en}, and admits ${listed(steps.api.admitted, "no public network")}. It would
-        ${size(steps.api.lockedOut) > 0 ? "add the networks " + steps.api.lockedOut.join(", ") : "add no network"}${
-        params.rescueRole.optMap(role, ", and lend access to " + role).orValue("")}. Check whether users were locked out
-        on purpose. Last change: ${steps.changes.inWords.en}.
+      fix: Restore access to the API of ${target.eks}
+      finding:
+        object: ${target.eks}
+        cause: The API ${steps.api.inWords.en}, and admits ${listed(steps.api.admitted, "no public network")}.
+        advice: >-
+          It would ${size(steps.api.lockedOut) > 0 ? "add the networks " + steps.api.lockedOut.join(", ") : "add no network"}${
+          params.rescueRole.optMap(role, ", and lend access to " + role).orValue("")}. Check whether users were locked out on
+          purpose. Last change: ${steps.changes.inWords.en}.
   - id: finding
     when: run.mode == "diagnose" && !vars.fixable
     finish:
       outcome: done
+      fix: Open a support case for ${target.eks}
       message: >-
         The API of ${target.eks} ${steps.api.inWords.en}; EKS calls the cluster ${steps.api.status.lowerAscii()}. Issues that AWS reports:
         ${listed(steps.api.issues + steps.around.awsIssues, "none known")}. It would open a support case. Check the admitted networks

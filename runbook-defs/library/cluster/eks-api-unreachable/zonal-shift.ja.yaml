@@ -6,6 +6,7 @@ parameters.zone: AZ の ID（apne1-az1 など）
 parameters.hours: 自動で終了するまでの時間数
 enabled.message: ${params.resource} でゾーンシフトが有効になっていないか、Tasuki に参照権限がありません。
 alone.message: すでに ${steps.managed.left.orValue([]).join("、")} から退避中です。同時に退避できる AZ は 1 つだけです。
+finding.fix: ${params.zone} からトラフィックを退避
 finding.message: >-
   有効なゾーンシフトはありません。実行すると ${params.resource} のトラフィックを ${params.zone} から ${params.hours} 時間退避します。
   残りの AZ で全量を処理できるか、その AZ だけで動くものがないかを確認してください。

@@ -26,6 +26,7 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Move traffic out of ${params.zone}
       message: >-
         No zonal shift is active. It would move the traffic of ${params.resource} out of ${params.zone} for ${counted(params.hours,
         "hour")}. Check whether the other zones can carry all of it, and what runs only in that zone.

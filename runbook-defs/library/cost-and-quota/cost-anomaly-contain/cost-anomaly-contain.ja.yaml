@@ -28,11 +28,9 @@ finish-2.message: >-
   ここで停止できるインスタンスはありません（対象外 ${steps.suspects.spared} 台）。
   group の指定で拡大を抑止できるグループ: ${listed(steps.suspects.groups, "なし")}。
   原因が別アカウントなら、payer を指定してそのアカウントで実行してください。想定どおりのコストなら planned=true で開始してください。
-finding.message: >-
-  ${vars.day} 以降、想定を ${vars.dollars} USD 超過しています: ${vars.causes}。
-  実行時に停止するインスタンス: ${listed(vars.names, "なし")}（対象外 ${steps.suspects.spared} 台）。${params.group.optMap(g, "グループ " + g + " の拡大も抑止します。").orValue("")}
-  GuardDuty ${steps.suspects.threats == "0" ? "の重大な検出はありません" : "が無効か参照できないため、攻撃の可能性は否定できません"}。
-  起動した人に必要かどうか確認してください。
+finding.fix: コスト増加の原因を停止
+finding.cause: '${vars.day} 以降、想定を ${vars.dollars} USD 超過しています: ${vars.causes}。'
+finding.advice: '実行時に停止するインスタンス: ${listed(vars.names, "なし")}（対象外 ${steps.suspects.spared} 台）。${params.group.optMap(g, "グループ " + g + " の拡大も抑止します。").orValue("")} GuardDuty ${steps.suspects.threats == "0" ? "の重大な検出はありません" : "が無効か参照できないため、攻撃の可能性は否定できません"}。起動した人に必要かどうか確認してください。'
 assert-2.message: ${size(vars.ids)} 台が見つかりました。1 回に停止できるのは ${limits.maxInstances} 台までです。only で絞り込んでください。
 contain.title: インスタンスにタグを付けて停止
 contain.gate: >-

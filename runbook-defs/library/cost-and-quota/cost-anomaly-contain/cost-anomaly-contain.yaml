@@ -69,11 +69,15 @@ decide:                                   # a false assert undoes and ends the r
     when: run.mode == "diagnose" && !params.planned
     finish:
       outcome: done
-      message: >-
-        ${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}. It would ${params.group.optMap(g, "cap the group
-        " + g + ", ").orValue("")}stop ${listed(vars.names, "no instance")}, and leave ${counted(steps.suspects.spared, "other new
-        instance")} running. GuardDuty ${steps.suspects.threats == "0" ? "has no severe finding on them" : "is off or unreadable,
-        so an attack is not ruled out"}. Check who started them, and ask whether they are needed.
+      fix: Stop what causes the rise in cost
+      finding:
+        object: ${target.name}
+        cause: '${vars.dollars} USD more than expected since ${vars.day}: ${vars.causes}.'
+        advice: >-
+          It would ${params.group.optMap(g, "cap the group " + g + ", ").orValue("")}stop ${listed(vars.names, "no instance")},
+          and leave ${counted(steps.suspects.spared, "other new instance")} running. GuardDuty ${steps.suspects.threats == "0" ?
+          "has no severe finding on them" : "is off or unreadable, so an attack is not ruled out"}. Check who started them, and
+          ask whether they are needed.
   - assert: size(vars.ids) <= limits.maxInstances || params.planned
     message: ${size(vars.ids)} instances were found, and a run stops ${limits.maxInstances} at most. Choose some with "only".
 

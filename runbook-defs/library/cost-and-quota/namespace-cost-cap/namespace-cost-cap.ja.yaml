@@ -13,9 +13,10 @@ parameters.rise: 増加とみなす 1 日あたりの金額（Kubecost の通貨
 limits.headroomPercent: 現在の Pod 数に上乗せする余裕（%）
 unmeasured.message: Prometheus に該当するコストがありません。Namespace の名前と、Kubecost を honor_labels 付きで収集しているかを確認してください。
 well.message: Pod のコストが 1 日あたり ${params.rise} 以上増えた Namespace はありません。Kubecost でアイドルのノード・ボリューム・通信を確認してください。
-finding.message: >-
-  1 日あたりのコストの増加: ${steps.costs.rises.join("、")}。当時のデータがないものは全額を増加とみなします。実行すると、namespace に指定した
-  Namespace の Pod 数に上限を設定します。実際の需要か、ループか、マイニング（compromised-workload-quarantine）かを確認してください。
+finding.fix: Namespace の Pod 数に上限を設定
+finding.cause: '1 日あたりのコストの増加: ${steps.costs.rises.join("、")}。'
+finding.evidence.0: 当時のデータがないものは全額を増加とみなします。
+finding.advice: 実行すると、namespace に指定した Namespace の Pod 数に上限を設定します。実際の需要か、ループか、マイニング（compromised-workload-quarantine）かを確認してください。
 chosen.message: '何も変更していません。namespace に 1 つ指定してください: ${steps.costs.rises.join("、")}。'
 pods.evidence: 上限設定前の Pod
 once.message: ${params.namespace} にはすでにクォータ tasuki-cost-cap があります。Pod のリクエストを確認してください。

@@ -43,9 +43,15 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        Daily cost has risen: ${steps.costs.rises.join(", ")}. A namespace without earlier data counts in full. It would cap the pods of
-        the "namespace" that you give. Check whether the demand is real, a loop, or a miner (compromised-workload-quarantine).
+      fix: Cap the pods of a namespace
+      finding:
+        object: ${target.name}
+        cause: 'Daily cost has risen: ${steps.costs.rises.join(", ")}.'
+        evidence:
+          - A namespace without earlier data counts in full.
+        advice: >-
+          It would cap the pods of the "namespace" that you give. Check whether the demand is real, a loop, or a miner
+          (compromised-workload-quarantine).
   - id: chosen
     assert: params.namespace != ""
     message: 'Nothing was changed. Give one as "namespace": ${steps.costs.rises.join(", ")}.'

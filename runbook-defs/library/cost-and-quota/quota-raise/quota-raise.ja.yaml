@@ -20,11 +20,10 @@ limits.maxFactor: 申請できる値の上限（現在のクォータの何倍�
 requests.evidence: このクォータの過去の申請
 assert-1.message: 「${vars.quota.quotaName}」は引き上げできません。使用量を減らすか、アカウントやリージョンに分散してください。
 assert-2.message: 現在のクォータは ${vars.value} です。desired はそれより大きく、${limits.maxFactor} 倍以下にしてください。
-finding.message: >-
-  「${vars.quota.quotaName}」の上限は ${vars.value}、直近 1 時間の最大使用量は ${steps.used.found.orValue(false) ? string(int(steps.used.max.orValue(0.0))) : "不明"} です。
-  実行時の対処は「${vars.pending ? "申請中の依頼を追跡" : "引き上げを申請 → " + string(vars.desired)}」です。
-  回答まで数日かかることがあります。
-  削減できるものと、増加が意図したものかを確認してください。
+finding.fix: '${vars.pending ? "申請中の引き上げを追跡" : "クォータの引き上げを申請: " + string(vars.desired)}'
+finding.cause: '「${vars.quota.quotaName}」の上限は ${vars.value} です。'
+finding.evidence.0: '直近 1 時間の最大使用量は ${steps.used.found.orValue(false) ? string(int(steps.used.max.orValue(0.0))) : "不明"} です。'
+finding.advice: '実行時の対処は「${vars.pending ? "申請中の依頼を追跡" : "引き上げを申請 → " + string(vars.desired)}」です。回答まで数日かかることがあります。削減できるものと、増加が意図したものかを確認してください。'
 request.title: AWS に ${vars.desired} を申請
 request.gate: >-
   「${vars.quota.quotaName}」を ${vars.value} から ${vars.desired} に引き上げるよう申請しますか？

@@ -68,11 +68,19 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        "${vars.quota.quotaName}" is ${vars.value}. Highest use in an hour: ${steps.used.found.orValue(false) ?
-        string(int(steps.used.max.orValue(0.0))) : "not measured"}. It would ${vars.pending ? "follow the request that
-        is open" : "ask for " + string(vars.desired)}. AWS may take days: check what can be freed, and whether the
-        growth is wanted.
+      fix: '${vars.pending ? "Follow the open request for the quota" : "Ask AWS to raise the quota to " + string(vars.desired)}'
+      finding:
+        object: ${vars.quota.quotaName}
+        cause: '"${vars.quota.quotaName}" is ${vars.value}.'
+        evidence:
+          - >-
+            Highest use in an hour: ${steps.used.found.orValue(false) ? string(int(steps.used.max.orValue(0.0))) : "not
+            measured"}.
+        advice: >-
+          It would ${vars.pending ? "follow the request that is open" : "ask for " + string(vars.desired)}. AWS may take days:
+          check what can be freed, and whether the growth is wanted.
+        before: ${vars.value}
+        after: '${vars.pending ? vars.value : vars.desired}'
 
 act:
   - id: request

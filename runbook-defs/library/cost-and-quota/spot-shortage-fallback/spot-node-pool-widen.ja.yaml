@@ -3,10 +3,9 @@ title: 承認後に Karpenter の NodePool にオンデマンドを許可し、�
 parameters.name: NodePool 名
 before.evidence: 変更前の NodePool
 finish-1.message: ${params.name} はスポットに限定されていません。上限（limits）と、スポットを指定している Pod を確認してください。
-finding.message: >-
-  ${params.name} はスポットしか起動できません。
-  実行すると CPU の上限（${listed(steps.before.cpu, "なし")}）の範囲でオンデマンドも許可します。
-  Pending の Pod と Karpenter のログを確認してください。
+finding.fix: ${params.name} でオンデマンドを許可
+finding.cause: ${params.name} はスポットしか起動できません。
+finding.advice: 実行すると CPU の上限（${listed(steps.before.cpu, "なし")}）の範囲でオンデマンドも許可します。Pending の Pod と Karpenter のログを確認してください。
 allow.title: オンデマンドを許可
 allow.gate: >-
   ${params.name} に、スポットを確保できないときのオンデマンド起動を許可しますか？

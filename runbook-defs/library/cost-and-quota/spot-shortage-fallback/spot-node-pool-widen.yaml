@@ -27,9 +27,13 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${params.name} may launch only Spot. It would allow On-Demand too, within its limit of CPUs
-        (${listed(steps.before.cpu, "none")}). Check whether pods are Pending, and Karpenter's log.
+      fix: Allow On-Demand in ${params.name}
+      finding:
+        object: NodePool/${params.name}
+        cause: ${params.name} may launch only Spot.
+        advice: >-
+          It would allow On-Demand too, within its limit of CPUs (${listed(steps.before.cpu, "none")}). Check whether pods are
+          Pending, and Karpenter's log.
   - id: allow
     title: Allow On-Demand
     gate: >-

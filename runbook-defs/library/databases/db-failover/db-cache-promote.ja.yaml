@@ -10,6 +10,7 @@ history.evidence: 直近 2 時間の ElastiCache イベント
 idle.message: ${params.group} は ${steps.was.status} です。自動フェイルオーバー中の可能性があります。5 分後に再確認してください。
 single.message: ${params.group} はクラスターモードのため、昇格できるのは ElastiCache だけです。昇格されない場合は AWS サポートに連絡してください。
 replica.message: ${params.group} にレプリカがないか、指定されたレプリカがありません。レプリカを追加するか、スナップショットから復元してください。
+finding.fix: ${vars.failoverTarget} を昇格
 finding.message: >-
   ${params.group} のプライマリは ${steps.was.primary} です。
   実行すると、遅延が ${params.maxLagMillis} ms 以内であれば ${vars.failoverTarget}（${vars.lag.ja}）を昇格します。

@@ -35,6 +35,7 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Promote ${vars.failoverTarget}
       message: >-
         ${steps.was.primary} is the primary of ${params.group}.
         It would promote ${vars.failoverTarget}, which is ${vars.lag.en}, if that is at most ${params.maxLagMillis} ms.

@@ -33,6 +33,7 @@ assert-2.message: ${params.database} は ${steps.db.name} のリーダーです�
 assert-3.message: >-
   ${steps.db.name} には利用可能なレプリカがないか、指定されたレプリカを利用できません。
   レプリカを追加するか、${int(steps.db.restorable) > 0 ? "バックアップから復元してください。復元できる最新の時刻: " + string(steps.db.restorable) : "スナップショットから復元してください"}。
+finding.fix: ${steps.db.name} を ${vars.failoverTarget} へフェイルオーバー
 finding.message: >-
   ${steps.db.name}（${steps.db.engine}）は ${steps.db.status} で、ライターは ${steps.db.writer} です。
   実行すると ${vars.failoverTarget}（${steps.db.lagInWords.ja}）へフェイルオーバーします。

@@ -121,6 +121,7 @@ steps:                                    # a false assert undoes and ends the r
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Fail ${steps.db.name} over to ${vars.failoverTarget}
       message: >-
         ${steps.db.name} (${steps.db.engine}) is ${steps.db.status}, and ${steps.db.writer} is the writer.
         It would fail over to ${vars.failoverTarget}, which is ${steps.db.lagInWords.en}.

@@ -8,6 +8,7 @@ regions.evidence: 切り替え前のメンバー
 assert-1.message: ${params.database} はすでに切り替え中です。
 assert-2.message: ライターは ${listed(steps.regions.writer, "なし")} です。昇格させるセカンダリのリージョンを region に指定してください。
 up.message: ${params.database} はまだ ${steps.regions.status} です。切り替えでは解決しないため、available になるまで待ってください。
+finding.fix: ${steps.regions.failoverTarget} を昇格
 finding.message: >-
   ライターは ${steps.regions.writer} です。
   実行すると ${steps.regions.failoverTarget}（遅延 ${listed(steps.behind.millis, "不明")}）を昇格します。

@@ -35,6 +35,7 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Promote ${steps.regions.failoverTarget}
       message: >-
         ${steps.regions.writer} is the writer. It would promote ${steps.regions.failoverTarget}, which is ${listed(steps.behind.millis, "an
         unknown time")} behind. Check whether applications can reach that region, and whether both have the same engine version.

@@ -8,6 +8,7 @@ assert-1.message: >-
   ${params.id} は ${steps.knowledge.status} です（${listed(steps.knowledge.reasons, "理由の記載なし")}）。
   ロールとベクトルストアを確認してください。
 assert-2.message: ${params.id} にはデータソースがありません。
+finding.fix: ナレッジベース ${params.id} を同期
 finding.message: >-
   ${params.id} は稼働中です。
   実行すると ${steps.sources.names.join(", ")} を同期し、追加・変更・失敗したドキュメントを取り込みます。

@@ -26,6 +26,7 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Sync the knowledge base ${params.id}
       message: >-
         ${params.id} is active. It would sync ${steps.sources.names.join(", ")}, which reads what is new, changed or has failed.
         Check whether the documents are intact. If the index itself was lost, recreate the data sources.

@@ -13,6 +13,7 @@ limits.maxReplicas: CoreDNS を増やすときのレプリカ数の上限
 well.message: CoreDNS は正常に応答しています。一部の Pod だけ応答がない場合は、そのノードの kube-proxy と 53 番ポートの遮断を確認してください。
 badCorefile.message: CoreDNS が Corefile を使えません（${steps.log.corefile.orValue("")}）。再起動すると、まだ応答している Pod も止まります。corefile を指定して再実行してください。
 upstream.message: CoreDNS の上流のリゾルバーが応答しません（${steps.log.upstream.orValue("")}）。Route 53 Resolver のルールとネットワーク ACL を確認してください。ノードの linklocal_allowance_exceeded が増えている場合は busy を指定して再実行してください。
+finding.fix: CoreDNS を増設または再起動
 finding.message: 'CoreDNS の Pod は ${vars.pods.desired} 個中 ${vars.pods.available} 個が利用可能で、失敗または遅延している応答は ${listed(steps.dns.percent, "計測不可")} です。実行すると ${vars.wanted} 個に増やします（すでにその数なら再起動します）。${vars.pods.release.at} の直近のリリースを確認してください。アドオンのバージョンは eks-addon-recover で戻せます。'
 before.evidence: 変更前の Corefile
 mend.gate: すべての Pod が依存する CoreDNS を変更しますか？Pod は ${vars.pods.desired} 個中 ${vars.pods.available} 個が利用可能です。

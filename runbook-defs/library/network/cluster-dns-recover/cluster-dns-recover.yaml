@@ -79,6 +79,7 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Scale or restart CoreDNS
       message: >-
         ${vars.pods.available} of ${counted(vars.pods.desired, "pod")} of CoreDNS are available. Answers that fail or are slow:
         ${listed(steps.dns.percent, "not measured")}. It would scale it to ${vars.wanted}, or restart it if it has that many.

@@ -23,10 +23,9 @@ finish-1.message: >-
   BGP が自動で切り替えた可能性があります。
   バックアップ回線の負荷とプレフィックスリストのルートを確認し、回線事業者に連絡してください。
 assert-1.message: この回線を通るルートは ${size(vars.networks)} 件で、上限の ${limits.maxRoutes} 件を超えています。オンプレミスのルーターで BGP の広報を止めてください。
-finding.message: >-
-  ${vars.networks.join(", ")} はまだ ${steps.links.primary} を通っています。
-  実行すると ${steps.links.backup}（${steps.links.kind}）へ切り替えます。
-  一部のトンネルや接続だけでなく回線全体の障害か、また帯域が足りるか（VPN トンネルは通常最大 1.25 Gbps）を確認してください。
+finding.fix: ${steps.links.backup} 経由に切り替え
+finding.cause: ${vars.networks.join(", ")} はまだ ${steps.links.primary} を通っています。
+finding.advice: 実行すると ${steps.links.backup}（${steps.links.kind}）へ切り替えます。一部のトンネルや接続だけでなく回線全体の障害か、また帯域が足りるか（VPN トンネルは通常最大 1.25 Gbps）を確認してください。
 move.title: ${steps.links.backup} へ切り替え
 move.gate: >-
   ${vars.networks.join(", ")} を ${steps.links.backup}（${steps.links.kind}）へ切り替えますか？

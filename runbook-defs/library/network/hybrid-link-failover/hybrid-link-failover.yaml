@@ -66,10 +66,15 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${vars.networks.join(", ")} still go over ${steps.links.primary}. It would route them over ${steps.links.backup}
-        (${steps.links.kind}). Check whether the link is really down and not just one of its tunnels or connections, and the
-        load: a VPN tunnel usually carries 1.25 Gbit/s at most.
+      fix: Route over ${steps.links.backup}
+      finding:
+        object: ${steps.links.primary}
+        cause: ${vars.networks.join(", ")} still go over ${steps.links.primary}.
+        advice: >-
+          It would route them over ${steps.links.backup} (${steps.links.kind}). Check whether the link is really down and not just
+          one of its tunnels or connections, and the load: a VPN tunnel usually carries 1.25 Gbit/s at most.
+        before: ${steps.links.primary}
+        after: ${steps.links.backup}
 
   # Change.
   - id: move

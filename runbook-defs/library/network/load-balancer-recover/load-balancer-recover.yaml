@@ -103,5 +103,5 @@ verify:
     finish:
       outcome: done
       message: >-
-        ${steps.calm.errorPercent} % of requests fail now. ${vars.names.join(", ")} stay deregistered: read their logs, then replace
+        ${steps.calm.errorPercent} % of requests fail now. Still deregistered: ${vars.names.join(", ")}. Read their logs, then replace
         them or register them again with aws elbv2 register-targets.

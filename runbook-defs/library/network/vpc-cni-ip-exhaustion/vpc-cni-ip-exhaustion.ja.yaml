@@ -11,7 +11,10 @@ limits.freeAddresses: 復旧後にサブネットに必要な空きアドレス�
 named.message: tasuki.yml で ${target.name} の eks-name を設定してください。
 well.message: アドレスが不足しているサブネットはありません（${steps.it.free}）。Pod にアドレスが付かない場合は aws-node のログを確認してください。ノードの Pod 数がインターフェイスの上限を超えているか、プレフィックス用の連続した 16 個の空きがない可能性があります。セキュリティグループ付きの Pod で vpc.amazonaws.com/pod-eni が足りない場合は、ブランチインターフェイス対応のノードを追加してください。
 byHand.message: '空きアドレス: ${steps.it.free}。残されたインターフェイスはなく、${!params.spare ? "spare=false が指定されています" : steps.addon.hasValue() ? "CNI は独自の設定です" : "CNI は EKS のアドオンではないか、参照できません"}。CNI に WARM_IP_TARGET を設定するか、VPC に 100.64.0.0/10 の CIDR と kubernetes.io/role/cni タグ付きのサブネットを追加してください。'
-finding.message: '空きアドレス: ${steps.it.free}。実行すると、残された ${size(steps.it.leaked)} 個のインターフェイスを削除し、CNI に独自の設定がなければノードの予備アドレスを減らします。応急処置なので、CIDR とサブネットの追加を検討してください。'
+finding.fix: Pod 用の IP アドレスを確保
+finding.cause: ${target.name} のサブネットの IP アドレスが不足しています。
+finding.evidence.0: '空きアドレス: ${steps.it.free}。'
+finding.advice: 実行すると、残された ${size(steps.it.leaked)} 個のインターフェイスを削除し、CNI に独自の設定がなければノードの予備アドレスを減らします。応急処置なので、CIDR とサブネットの追加を検討してください。
 before.evidence: 枯渇したサブネットのアドレスの使用元
 leaked.gate: どこにもアタッチされていない VPC CNI のネットワークインターフェイス ${size(steps.it.leaked)} 個を削除しますか？
 delete.title: ${eni} を削除

@@ -63,9 +63,15 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        Free addresses: ${steps.it.free}. It would delete ${counted(size(steps.it.leaked), "unused interface")}, and lower
-        the spare addresses of nodes unless the CNI has custom settings. That buys time: consider adding a CIDR and subnets.
+      fix: Free IP addresses for pods
+      finding:
+        object: ${target.name}
+        cause: The subnets of ${target.name} are short of IP addresses.
+        evidence:
+          - 'Free addresses: ${steps.it.free}.'
+        advice: >-
+          It would delete ${counted(size(steps.it.leaked), "unused interface")}, and lower the spare addresses of nodes unless the
+          CNI has custom settings. That buys time: consider adding a CIDR and subnets.
 
 protect:
   - id: before

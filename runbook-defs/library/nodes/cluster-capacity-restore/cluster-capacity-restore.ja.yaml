@@ -11,9 +11,8 @@ symptoms.4: クラスターがオーバーコミットでノード障害に耐�
 parameters.pool: 拡張してよい NodePool またはノードグループ。空なら上限に達しているもの
 parameters.percent: 増加率（%）
 why.title: リクエストとノードの容量を比べ、オートスケーラーの状態を確認
-pod.message: ${steps.why.finding.ja}
-manual.message: ${steps.why.finding.ja}
-finding.message: ${steps.why.finding.ja} 実行すると ${vars.fix.name} の${vars.what.ja}を ${vars.fix.before} から ${vars.fix.after} に引き上げます。
+finding.fix: ${vars.fix.name} の${vars.what.ja}を ${vars.fix.after} に引き上げ
+finding.message: 実行すると ${vars.fix.name} の${vars.what.ja}を ${vars.fix.before} から ${vars.fix.after} に引き上げます。
 agrees.message: >-
   EKS では ${vars.fix.name} の希望数は ${steps.group.desired.orValue(0)} 台、最大数は ${steps.group.most.orValue(0)} 台で、クラスターの状態と一致しません。
   すでに拡張中の可能性があります。ノードが増えない場合は asg-scale-recover を使ってください。
@@ -32,4 +31,4 @@ words:
   the {0} limit: 上限（{0}）
   the number of nodes: ノード数
   the maximum: 最大数
-controlled.message: ${steps.why.finding.ja}${steps.control.where.value().ja}
+controlled.message: ${steps.control.where.value().ja}

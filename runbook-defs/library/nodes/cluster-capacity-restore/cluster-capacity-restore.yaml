@@ -38,12 +38,12 @@ decide:
     when: vars.fix.action == "diagnose-pod"
     finish:
       outcome: handed-over
-      message: ${steps.why.finding.en}
+      finding: true
       next: workload-diagnose
       with: { namespace: "${vars.fix.namespace}", workload: "Pod/${vars.fix.name}" }
   - id: manual
     when: vars.fix.action == "manual"
-    finish: { outcome: handed-over, message: "${steps.why.finding.en}" }
+    finish: { outcome: handed-over, finding: true }
   - set:
       what: >-
         translated(vars.fix.action == "raise-pool-limit" ? fill("the {0} limit", vars.fix.resource)
@@ -54,12 +54,14 @@ decide:
     with: { apiVersion: karpenter.sh/v1, kind: NodePool, name: "${vars.fix.name}", field: /spec/limits }
   - id: controlled
     when: steps.control.reverts.orValue(false)
-    finish: { outcome: handed-over, message: "${steps.why.finding.en} ${steps.control.where.value().en}" }
+    finish: { outcome: handed-over, finding: true, message: "${steps.control.where.value().en}" }
   - id: finding
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: ${steps.why.finding.en} This run would raise ${vars.what.en} of ${vars.fix.name} from ${vars.fix.before} to ${vars.fix.after}.
+      fix: Raise ${vars.what.en} of ${vars.fix.name} to ${vars.fix.after}
+      finding: true
+      message: This run would raise ${vars.what.en} of ${vars.fix.name} from ${vars.fix.before} to ${vars.fix.after}.
   - id: group
     when: vars.fix.action != "raise-pool-limit"
     action: aws.call

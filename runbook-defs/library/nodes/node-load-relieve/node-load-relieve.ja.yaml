@@ -14,11 +14,8 @@ parameters.resource: アラートの対象（cpu、memory、disk、io）
 parameters.high: 高負荷とみなす CPU またはメモリの使用率（%）
 parameters.steady: 移動後に Deployment が正常を保つべき時間
 load.title: Pod の使用量をリクエストと比較
-calm.message: ${steps.load.finding.ja}
-dead.message: ${steps.load.finding.ja}
-host.message: ${steps.load.finding.ja}
-manual.message: ${steps.load.finding.ja}
-finding.message: ${steps.load.finding.ja} 実行すると ${vars.app} をほかのノードで再起動します。
+finding.fix: ${vars.app} をほかのノードへ移動
+finding.message: 実行すると ${vars.app} をほかのノードで再起動します。
 before.evidence: 再起動前の負荷
 move.title: ${vars.app} を ${steps.load.node} から移動
 move.gate: ${steps.load.node} を cordon した状態で、${vars.app} のすべての Pod をローリング再起動しますか？${steps.load.finding.ja}

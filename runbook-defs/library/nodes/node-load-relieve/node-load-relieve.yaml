@@ -37,20 +37,20 @@ preflight:
 decide:
   - id: calm
     when: steps.load.cause == "calm"
-    finish: { outcome: no-action, message: "${steps.load.finding.en}" }
+    finish: { outcome: no-action, finding: true }
   - id: dead
     when: steps.load.cause == "not-ready"
-    finish: { outcome: handed-over, message: "${steps.load.finding.en}", next: node-replace, with: { node: "${steps.load.node}" } }
+    finish: { outcome: handed-over, finding: true, next: node-replace, with: { node: "${steps.load.node}" } }
   - id: host
     when: steps.load.cause in ["disk", "system"]
-    finish: { outcome: handed-over, message: "${steps.load.finding.en}", next: node-retire, with: { node: "${steps.load.node}" } }
+    finish: { outcome: handed-over, finding: true, next: node-retire, with: { node: "${steps.load.node}" } }
   - id: manual
     when: steps.load.deployment == ""
-    finish: { outcome: handed-over, message: "${steps.load.finding.en}" }
+    finish: { outcome: handed-over, finding: true }
   - set: { app: 'steps.load.namespace + "/" + steps.load.deployment' }
   - id: finding
     when: run.mode == "diagnose"
-    finish: { outcome: done, message: "${steps.load.finding.en} This run would restart ${vars.app} on other nodes." }
+    finish: { outcome: done, fix: "Move ${vars.app} to other nodes", finding: true, message: "This run would restart ${vars.app} on other nodes." }
 
 protect:
   - { id: before, action: kubernetes.node-load, with: { node: "${steps.load.node}" }, keep: { cause: result.cause },

@@ -62,13 +62,16 @@ decide:
   - id: finding
     when: run.mode == "diagnose"
     finish:
-      fix: 'Replace the node ${params.node}'
       outcome: done
-      message: >-
-        ${params.node} (${steps.survey.kindInWords.en}) has not been Ready since ${steps.recovers.readySince}:
-        ${steps.survey.conditionsInWords.en}. It would evict ${counted(steps.survey.pods, "pod")} and replace the node; nothing was changed.
-        Pods that may block the drain or lose data: ${steps.survey.obstaclesInWords.en}. Check the kubelet's log, which is lost with the
-        machine.
+      fix: Replace the node ${params.node}
+      finding:
+        object: Node/${params.node}
+        cause: >-
+          ${params.node} (${steps.survey.kindInWords.en}) has not been Ready since ${steps.recovers.readySince}:
+          ${steps.survey.conditionsInWords.en}.
+        advice: >-
+          It would evict ${counted(steps.survey.pods, "pod")} and replace the node; nothing was changed. Pods that may block the
+          drain or lose data: ${steps.survey.obstaclesInWords.en}. Check the kubelet's log, which is lost with the machine.
 
 protect:
   - id: record

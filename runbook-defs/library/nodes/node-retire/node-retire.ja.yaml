@@ -14,6 +14,7 @@ found.title: ${params.node} を検索
 stranger.message: ${params.node} は ${target.name} のノードではありません。
 survey.title: ノードを調査
 group.title: Auto Scaling グループにもう 1 台の空きがあるか確認
+finding.fix: ノード ${vars.node} を退役
 finding.message: >-
   ${vars.node}（${steps.survey.kindInWords.ja}）の状態: ${steps.survey.conditionsInWords.ja}。
   実行すると、${size(vars.roomy) > 0 ? "先に新しいノードを起動し、" : ""}${steps.survey.pods} 個の Pod を退避してノードを撤去します。

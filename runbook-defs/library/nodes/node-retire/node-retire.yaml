@@ -58,6 +58,7 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Retire the node ${vars.node}
       message: >-
         ${vars.node} (${steps.survey.kindInWords.en}): ${steps.survey.conditionsInWords.en}. It would ${size(vars.roomy) > 0 ?
         "start a new node first, " : ""}evict ${counted(steps.survey.pods, "pod")} and remove the node. Pods that may block the

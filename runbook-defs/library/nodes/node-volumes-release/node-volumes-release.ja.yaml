@@ -9,7 +9,9 @@ node.title: ${params.node} のインスタンスを確認
 assert-1.message: ${params.node} は EC2 インスタンスではないため、停止は手動で確認する必要があります。
 power.title: インスタンスが停止しているか確認
 assert-2.message: ${steps.node.instanceId} は ${steps.power.is} です。いま Pod を別のノードで起動すると、ボリュームに二重に書き込むおそれがあります。先にインスタンスを停止するか、node-replace を使ってください。
-finding.message: ${params.node} の ${steps.node.instanceId} は ${steps.power.is} です。実行するとノードを out-of-service にし、Pod の削除とボリュームのデタッチが行われます。誰が停止したか、${steps.node.zone} のほかのノードに空きがあるかを確認してください。
+finding.fix: ${params.node} の Pod とボリュームを解放
+finding.cause: ${params.node} の ${steps.node.instanceId} は ${steps.power.is} です。
+finding.advice: 実行するとノードを out-of-service にし、Pod の削除とボリュームのデタッチが行われます。誰が停止したか、${steps.node.zone} のほかのノードに空きがあるかを確認してください。
 record.title: ノード上の Pod を記録
 record.evidence: 停止したノードの Pod
 taint.title: ${params.node} を out-of-service に設定

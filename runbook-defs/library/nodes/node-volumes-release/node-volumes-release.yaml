@@ -36,10 +36,13 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${steps.node.instanceId} of ${params.node} is ${steps.power.is}. It would mark the node out of service, which
-        deletes its pods and detaches their volumes. Check who stopped it, and whether another node in
-        ${steps.node.zone} has room.
+      fix: Free the pods and volumes of ${params.node}
+      finding:
+        object: Node/${params.node}
+        cause: ${steps.node.instanceId} of ${params.node} is ${steps.power.is}.
+        advice: >-
+          It would mark the node out of service, which deletes its pods and detaches their volumes. Check who stopped it, and
+          whether another node in ${steps.node.zone} has room.
 
 protect:
   - id: record

@@ -13,9 +13,9 @@ elsewhere.message: ${vars.name} は immutable です。Git で元に戻してく
 controlled.message: ${steps.control.where.ja}
 visible.message: ${params.setting} は認証情報を含みます。Tasuki からは見えず、元に戻せないため、手作業で設定してください。
 differs.message: ${params.setting} はすでにその値です。Pod を再起動するには setting なしで開始してください。
-finding.message: >-
-  ${params.pod} が使う ${params.setting} は${steps.was.exists ? "別の値になっています" : "存在しません"}。実行すると指定の値を設定し、Pod を再起動します。
-  変更者と、${vars.name} を使う他のワークロードを確認してください。
+finding.fix: ${params.setting} を元に戻す
+finding.cause: '${params.pod} が使う ${params.setting} は${steps.was.exists ? "別の値になっています" : "存在しません"}。'
+finding.advice: 実行すると指定の値を設定し、Pod を再起動します。変更者と、${vars.name} を使う他のワークロードを確認してください。
 put.title: ${params.setting} を設定
 put.gate: >-
   ${params.setting} を指定の値にしますか？${vars.name} を使うすべてのワークロードに影響します。${steps.was.exists ? "" : "このキーは現在存在せず、取り消しても削除されません。"}再起動はこの後に確認します。

@@ -53,9 +53,11 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${params.setting}, which ${params.pod} uses, ${steps.was.exists ? "has another value" : "is missing"}. It would set your value
-        and restart the pods. Check who changed it, and which other workloads use ${vars.name}.
+      fix: Restore ${params.setting}
+      finding:
+        object: ${params.setting}
+        cause: '${params.setting}, which ${params.pod} uses, ${steps.was.exists ? "has another value" : "is missing"}.'
+        advice: It would set your value and restart the pods. Check who changed it, and which other workloads use ${vars.name}.
   - id: put
     title: Set ${params.setting}
     gate: >-

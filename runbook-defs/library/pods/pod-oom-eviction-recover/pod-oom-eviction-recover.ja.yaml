@@ -39,7 +39,7 @@ parameters.urgent: Argo CD 管理下で、Git を待たずに自動同期を止�
 trace.title: 新しい上限を元に戻すコントローラーを確認
 inGit.fix: '${vars.app.workload} を Git で修正'
 inGit.message: '${params.urgent ? "一時停止は維持されないため、Git で修正する必要があります。" : ""}'
-elsewhere.message: ${vars.cause.summary.ja}${vars.cause.fix.text.ja}${vars.note.ja}
+elsewhere.message: ${vars.note.ja}
 finding.fix: '${vars.app.workload} のメモリ上限を ${vars.newMi}Mi に引き上げ'
 finding.message: >-
   この Pod の使用量の p99 は ${listed(steps.usual.mi.orValue(""), "未計測")} です。${vars.cause.fix.after == string(vars.newMi) + "Mi"

@@ -106,7 +106,7 @@ decide:
               with: { namespace: "${vars.app.namespace}", workload: "${vars.app.workload}", argoNamespace: "${vars.argoIn}" } }
   - id: elsewhere
     when: vars.way in ["manual", "corrected"]
-    finish: { outcome: handed-over, message: "${vars.cause.summary.en} ${vars.cause.fix.text.en} ${vars.note.en}" }
+    finish: { outcome: handed-over, finding: true, message: "${vars.note.en}" }
 
 act:
   - id: findingEvicted

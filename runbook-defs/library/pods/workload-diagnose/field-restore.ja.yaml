@@ -15,7 +15,8 @@ form.text: ${params.object} の ${params.field} に設定する値は候補で�
 form.fields.value: 設定する値（JSON）
 put.gate: >-
   ${params.object} の ${params.field} を ${listed(params.from, "未設定")} から ${listed(vars.to, "未設定")} に変更しますか？${vars.restart ?
-  "その後、次の Pod を再起動します: " + params.workload + "。" : ""}
+  "その後、次の Pod を再起動します: " + params.workload + "。" : ""}${params.field == "/spec/selector" ?
+  "すべてのリクエストが、新しいラベルを持つ Pod に一斉に切り替わります。" : ""}
 configMap.title: ConfigMap を変更
 deployment.title: Deployment を変更
 horizontalPodAutoscaler.title: HorizontalPodAutoscaler を変更

@@ -43,7 +43,8 @@ steps:
     lock: workload/${vars.home}/${listed(params.workload, params.object)}
     gate: >-
       Change ${params.field} of ${params.object} from ${listed(params.from, "no value")} to ${listed(vars.to, "no value")}?${vars.restart ?
-      " These pods are then restarted: " + params.workload + "." : ""}
+      " These pods are then restarted: " + params.workload + "." : ""}${params.field == "/spec/selector" ?
+      " All its requests then go at once to the pods that have the new labels." : ""}
     steps:                                # one for each kind, since permissions depend on it
       - id: configMap
         title: Change the ConfigMap

@@ -51,7 +51,6 @@ slowNode.message: ${vars.unchecked.ja}
 neighbour.message: ${vars.unchecked.ja}
 volume.message: ${vars.unchecked.ja}
 last.title: ほかに残っている問題を確認
-untraced.message: ${vars.unchecked.ja}
 byHand.message: ${vars.said.ja}
 before.title: 診断結果を証跡として保全
 nodes.title: ノードへの Pod の配置を許可

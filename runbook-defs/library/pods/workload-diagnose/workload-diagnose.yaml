@@ -117,10 +117,9 @@ decide:
         on-failure: continue
       - set:
           way: 'steps.trace.way.orValue(vars.tool == "argocd" ? "pause" : "manual")'
-          said: >-                        # the whole finding would leave no room for the place to edit
-            translated(steps.trace.note.optMap(n, n.en).orValue("") == ""
-            ? fill("{0} {1}", steps.why.finding.en, steps.aws.finding.optMap(f, f.en).orValue(vars.unchecked.en))
-            : fill("{0} {1} {2}", vars.related[0].summary.en, steps.trace.value().origin.en, steps.trace.value().note.en))
+          said: >-
+            steps.trace.note.optMap(n, n.en).orValue("") == "" ? vars.unchecked
+            : translated(fill("{0} {1}", steps.trace.value().origin.en, steps.trace.value().note.en))
           argoIn: listed(steps.trace.deployer.namespace.orValue(""), "argocd")
       - id: inGit
         when: vars.way == "git" && vars.object.split("/")[0] != "Role" && vars.home != "kube-system"
@@ -129,19 +128,19 @@ decide:
                   with: { namespace: "${params.namespace}", workload: "${params.workload}", only: "${vars.object}" } }
       - id: release
         when: vars.action == "roll-back" && vars.way in ["pause", "direct"]
-        finish: { outcome: handed-over, message: "${vars.said.en}", next: release-rollback,
+        finish: { outcome: handed-over, finding: true, message: "${vars.said.en}", next: release-rollback,
                   with: { namespace: "${vars.home}", workload: "${vars.object}" } }
       - id: memory
         when: vars.action == "raise-memory" && vars.way in ["pause", "direct"]
-        finish: { outcome: handed-over, message: "${vars.said.en}", next: pod-oom-eviction-recover,
+        finish: { outcome: handed-over, finding: true, message: "${vars.said.en}", next: pod-oom-eviction-recover,
                   with: { namespace: "${vars.home}", workload: "${vars.object}" } }
       - id: sync
         when: vars.action == "set-field" && vars.way == "pause" && steps.trace.deployer.goodSync.orValue(-1) >= 0
-        finish: { outcome: handed-over, message: "${vars.said.en}", next: release-rollback,
+        finish: { outcome: handed-over, finding: true, message: "${vars.said.en}", next: release-rollback,
                   with: { namespace: "${vars.home}", workload: "Application/${vars.related[0].managedBy.name}", argoNamespace: "${vars.argoIn}" } }
       - id: unsynced
         when: vars.way == "corrected" && vars.tool == "argocd"
-        finish: { outcome: handed-over, message: "${vars.said.en}", next: argocd-sync-recover,
+        finish: { outcome: handed-over, finding: true, message: "${vars.said.en}", next: argocd-sync-recover,
                   with: { application: "${vars.related[0].managedBy.name}", namespace: "${vars.argoIn}" } }
       - id: node
         when: vars.kind == "node-down" && vars.object.startsWith("Node/")
@@ -169,11 +168,8 @@ decide:
         when: vars.action == "rerun"
         finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}", next: batch-rerun,
                   with: { namespace: "${vars.home}", job: "${vars.name}" } }
-      - id: untraced
-        when: steps.trace.note.optMap(n, n.en).orValue("") == ""
-        finish: { outcome: handed-over, finding: true, message: "${vars.unchecked.en}" }
       - id: byHand
-        finish: { outcome: handed-over, message: "${vars.said.en}" }
+        finish: { outcome: handed-over, finding: true, message: "${vars.said.en}" }
   - id: finding
     when: run.mode == "diagnose"
     finish: { fix: '${vars.fixes[0].fix.title.en}',

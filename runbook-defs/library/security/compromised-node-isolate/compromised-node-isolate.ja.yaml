@@ -11,7 +11,10 @@ parameters.lockDays: スナップショットを削除できなくする日数
 done.message: ${vars.id} はすでに隔離されています。
 pods.evidence: 侵害が疑われるノードの Pod
 notOurs.message: ${steps.it.node} では Tasuki 自身が動いています。鍵は盗まれたものとして扱い、手動で隔離してください。
-finding.message: '${vars.id} はノード ${steps.it.node} で、Pod は ${steps.pods.count} 個です。実行するとスナップショットを取得して隔離します。侵入者はこれらの Pod の Secret（Namespace: ${listed(steps.pods.namespaces, "なし")}）とノードのロール（${listed(steps.it.instance.profile, "なし")}）を使えます。正規の作業でなかったかを確認してください。'
+finding.fix: ${vars.id} を隔離
+finding.cause: ${vars.id} は侵害されている可能性があります。
+finding.evidence.0: ${vars.id} はノード ${steps.it.node} で、Pod は ${steps.pods.count} 個です。
+finding.advice: '実行するとスナップショットを取得して隔離します。侵入者はこれらの Pod の Secret（Namespace: ${listed(steps.pods.namespaces, "なし")}）とノードのロール（${listed(steps.it.instance.profile, "なし")}）を使えます。正規の作業でなかったかを確認してください。'
 contain.gate: ${steps.it.node}（${vars.id}）をネットワークから切り離しますか？${steps.pods.count} 個の Pod は Disruption Budget にかかわらず応答しなくなり、ボリュームはアタッチされたままです。Auto Scaling グループからは外れ、元には戻せません。スナップショットは ${params.lockDays} 日間ロックされます。memory を指定した場合、メモリの取得が終わるまでネットワークは遮断されません。NAT ゲートウェイ、Network Load Balancer、PrivateLink を通る既存の接続は切断されません。隔離の後、ネットワーク ACL での拒否を依頼します。
 cordon.title: ノードを cordon
 keep.title: インスタンスの終了保護を有効化

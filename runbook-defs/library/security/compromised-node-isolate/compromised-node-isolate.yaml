@@ -75,10 +75,16 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${vars.id} is the node ${steps.it.node}, with ${counted(steps.pods.count, "pod")}. It would snapshot it and cut it off. An intruder
-        there has the Secrets of those pods (namespaces: ${listed(steps.pods.namespaces, "none")}) and the node's role
-        (${listed(steps.it.instance.profile, "none")}). Check whether this was authorized activity.
+      fix: Isolate ${vars.id}
+      finding:
+        object: ${vars.id}
+        cause: ${vars.id} may be compromised.
+        evidence:
+          - ${vars.id} is the node ${steps.it.node}, with ${counted(steps.pods.count, "pod")}.
+        advice: >-
+          It would snapshot it and cut it off. An intruder there has the Secrets of those pods (namespaces:
+          ${listed(steps.pods.namespaces, "none")}) and the node's role (${listed(steps.it.instance.profile, "none")}). Check
+          whether this was authorized activity.
 
 act:
   - id: contain

@@ -17,7 +17,14 @@ peers.title: 同じ範囲の Pod を確認
 hunt.title: 同じイメージの稼働場所を確認
 notSystem.message: ${params.namespace} の Pod はクラスターの動作に必要です。代わりにノード ${steps.pod.nodeName} を compromised-node-isolate で隔離してください。
 few.message: ${size(vars.pods)} 個の Pod が該当しますが、1 回の上限は ${limits.maxPods} 個です。scope を絞ってください。
-finding.message: '${params.pod} は ${steps.pod.nodeName} 上で動いています。Secret: ${listed(steps.reach.secrets, "なし")}。ロール: ${steps.reach.rolesInWords.ja}。 同じイメージが動く Namespace: ${listed(steps.hunt.places.orValue("参照できません"), "なし")}。隔離の抜け道: ${listed(vars.gaps.ja, "既知のものはなし")}。 実行すると Pod ${size(vars.pods)} 個を隔離し（残る Ready は ${vars.left} 個）、ノードを cordon します。 管理者の kubectl exec でないか、監査ログを確認してください。'
+finding.fix: ${params.pod} を隔離
+finding.cause: Pod ${params.pod} は侵害されている可能性があります。
+finding.evidence.0: ${params.pod} は ${steps.pod.nodeName} 上で動いています。
+finding.evidence.1: 'Secret: ${listed(steps.reach.secrets, "なし")}。'
+finding.evidence.2: 'ロール: ${steps.reach.rolesInWords.ja}。'
+finding.evidence.3: '同じイメージが動く Namespace: ${listed(steps.hunt.places.orValue("参照できません"), "なし")}。'
+finding.evidence.4: '隔離の抜け道: ${listed(vars.gaps.ja, "既知のものはなし")}。'
+finding.advice: 実行すると Pod ${size(vars.pods)} 個を隔離し（残る Ready は ${vars.left} 個）、ノードを cordon します。管理者の kubectl exec でないか、監査ログを確認してください。
 proof.title: ログ、マニフェスト、イベントを保全
 sealed.evidence: 隔離前の ${params.pod}
 contain.gate: '${vars.pods.join(", ")} を隔離しますか？ 残る Ready な Pod は ${vars.left} 個です。隔離の抜け道: ${listed(vars.gaps.ja, "既知のものはなし")}。ノード ${steps.pod.nodeName} も cordon し、そのまま残します。管理者の作業だった場合は却下してください。'

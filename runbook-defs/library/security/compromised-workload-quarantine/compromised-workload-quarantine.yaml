@@ -90,11 +90,19 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${params.pod} runs on ${steps.pod.nodeName}. Its Secrets: ${listed(steps.reach.secrets, "none")}. Its roles:
-        ${steps.reach.rolesInWords.en}. Namespaces with its images: ${listed(steps.hunt.places.orValue("could not be read"), "none")}. Ways
-        around a quarantine: ${listed(vars.gaps.en, "none known")}. It would quarantine ${size(vars.pods)} of the pods, leaving ${vars.left} Ready,
-        and cordon the node. Check the audit log: was this an administrator's kubectl exec?
+      fix: Quarantine ${params.pod}
+      finding:
+        object: Pod/${params.pod}
+        cause: The pod ${params.pod} may be compromised.
+        evidence:
+          - ${params.pod} runs on ${steps.pod.nodeName}.
+          - 'Its Secrets: ${listed(steps.reach.secrets, "none")}.'
+          - 'Its roles: ${steps.reach.rolesInWords.en}.'
+          - 'Namespaces with its images: ${listed(steps.hunt.places.orValue("could not be read"), "none")}.'
+          - 'Ways around a quarantine: ${listed(vars.gaps.en, "none known")}.'
+        advice: >-
+          It would quarantine ${size(vars.pods)} of the pods, leaving ${vars.left} Ready, and cordon the node. Check the audit
+          log: was this an administrator's kubectl exec?
 
 protect:
   - id: each

@@ -17,6 +17,7 @@ parameters.reportOnly: 公開されていなくても報告の確認に進む
 parameters.knownAt: 発覚した時刻。省略時は実行の開始時刻
 parameters.region: リージョン。空なら対象のリージョン
 finish-1.message: ${params.name} は公開されていません。過去に公開されていた場合や別の方法で持ち出された場合は、reportOnly=true で再実行してください。
+finding.fix: '${params.name} ${steps.access.open ? "の公開を遮断" : "に関する報告を管理"}'
 finding.message: >-
   ${params.name} は${steps.access.open ? "誰でも読める状態で、実行すると遮断します" : "公開されていません"}。
   その後、必要な報告を確認します。

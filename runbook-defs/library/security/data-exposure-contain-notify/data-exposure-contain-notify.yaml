@@ -59,6 +59,7 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: '${steps.access.open ? "Close public access to" : "Track the reports about"} ${params.name}'
       message: >-
         ${params.name} is ${steps.access.open ? "open to everybody, and it would close it" : "not public"}. It would ask
         which reports are due. Changes in 90 days: ${listed(steps.changes.changes, steps.changes.inWords.en)}. Check what is in

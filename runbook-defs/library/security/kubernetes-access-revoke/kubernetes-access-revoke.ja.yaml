@@ -17,6 +17,7 @@ nothing.message: >-
   ${vars.who} から Tasuki が取り消せる権限はありません。共有または保護されたバインディング: ${listed(steps.access.left, "なし")}。
   所属グループと aws-auth を確認してください。アクセスエントリを持つロールは、ロールの ARN を user に指定してください。
 few.message: ${size(vars.going)} 件が該当しますが、1 回の上限は ${limits.maxBindings} 件です。binding だけを指定してください。
+finding.fix: ${vars.who} の権限を取り消し
 finding.message: >-
   実行すると ${vars.going.join("、")} を取り消します。共有または保護されているため残るバインディング: ${listed(steps.access.left, "なし")}。
   監査ログで ${vars.who} の操作と、この権限を必要とするワークロードを確認してください。

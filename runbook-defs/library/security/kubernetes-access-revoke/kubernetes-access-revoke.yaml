@@ -68,6 +68,7 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Revoke the permissions of ${vars.who}
       message: >-
         It would revoke ${vars.going.join(", ")}. Bindings that are shared or protected, and stay: ${listed(steps.access.left,
         "none")}. Check in the audit log what ${vars.who} did, and which workloads need these permissions.

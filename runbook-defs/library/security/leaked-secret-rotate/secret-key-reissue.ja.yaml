@@ -7,9 +7,8 @@ wanted.evidence: 再発行前の Certificate
 assert-1.message: >-
   ${params.certificate} を更新しても漏えいした鍵が再利用されるおそれがあります。
   先に spec.privateKey.rotationPolicy を Always にしてください。
-finding.message: >-
-  ${params.certificate} の漏えいした鍵は、${steps.wanted.issuer} が失効させない限り ${steps.wanted.ends} まで有効です。
-  実行すると新しい鍵で証明書を発行します。
-  古いシリアル番号を控え、鍵をピン留めしているクライアントを確認してください。
+finding.fix: ${params.certificate} を新しい鍵で再発行
+finding.cause: ${params.certificate} の漏えいした鍵は、${steps.wanted.issuer} が失効させない限り ${steps.wanted.ends} まで有効です。
+finding.advice: 実行すると新しい鍵で証明書を発行します。古いシリアル番号を控え、鍵をピン留めしているクライアントを確認してください。
 reissue.title: ${params.certificate} を新しい鍵で発行
 reissue.gate: ${params.certificate} を新しい鍵で発行しますか？失効に必要なため、先に古い証明書を保存してください。

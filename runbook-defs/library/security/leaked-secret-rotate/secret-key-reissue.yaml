@@ -20,9 +20,12 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        The leaked key of ${params.certificate} is valid until ${steps.wanted.ends} unless ${steps.wanted.issuer} revokes
-        it. It would issue a certificate with a new key. Save the old serial number, and check clients that pin the key.
+      fix: Issue ${params.certificate} with a new key
+      finding:
+        object: ${params.certificate}
+        cause: >-
+          The leaked key of ${params.certificate} is valid until ${steps.wanted.ends} unless ${steps.wanted.issuer} revokes it.
+        advice: It would issue a certificate with a new key. Save the old serial number, and check clients that pin the key.
   - id: reissue
     title: Issue ${params.certificate} with a new key
     gate: Issue ${params.certificate} with a new key? Save the old certificate first, since you need it to revoke it.

@@ -6,6 +6,7 @@ parameters.region: リージョン。空なら対象のリージョン
 before.evidence: ローテーション前のシークレット（値を除く）
 calls.evidence: ${id} に対する直近 200 件の呼び出し
 assert-1.message: ${params.secret} のローテーションが途中で止まっています。関数のログを確認し、完了させるか取り消してください。
+finding.fix: ${params.secret} の値を更新
 finding.message: >-
   ${params.secret} の最終更新は ${steps.before.changed} です。
   直近の読み取り元: ${listed(vars.shown, vars.whole ? "なし" : "不明（CloudTrail を最後まで読み取れません）")}${

@@ -42,6 +42,7 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Give ${params.secret} a new value
       message: >-
         ${params.secret} was last changed at ${steps.before.changed}. Recently read by:
         ${listed(vars.shown, vars.whole ? "nobody" : "unknown, since CloudTrail could not be read to the end")}${

@@ -13,6 +13,7 @@ limits.expiryHours: ルートや発行者の証明書を失効間近とみなす
 ends.title: メッシュの証明書が最初に失効するまでの時間
 expires.message: メッシュのルートまたは発行者の証明書は残り ${int(steps.ends.value.orValue(0.0))} 時間です。cert-manager の発行者は cluster-certificate-renew で更新します。ルートは、新しいものを信頼リストに追加、全プロキシを再起動、新しいルートから発行、最後に古いものを削除の順です。失効済みなら両方を同時に置き換え、すべて再起動してください。
 well.message: ${params.namespace} にポリシーと矛盾する DestinationRule はありません。STRICT で呼び出し元にサイドカーがない場合は、導入までの間 relaxFor を指定してください。それ以外はノードの時刻、呼び出し元の Namespace のルール、istioctl proxy-config secret や linkerd check --proxy を確認してください。
+finding.fix: ${params.namespace} の mTLS を復旧
 finding.message: '${params.namespace} は mTLS 必須です。呼び出し元に平文を送らせているルール: ${listed(steps.it.conflicts, "なし")}。実行するとこれらを ISTIO_MUTUAL にし、relaxFor の指定時のみ平文を許可します。誰がポリシーやルールを変更したか確認してください。'
 before.evidence: 変更前の Namespace のポリシー
 conflicts.gate: ${steps.it.conflicts.join(", ")} で呼び出し元に mTLS を使わせますか？サイドカーのないサーバーは応答できなくなります。

@@ -61,6 +61,7 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Restore mTLS in ${params.namespace}
       message: >-
         ${params.namespace} requires mTLS. Rules that make callers send plain text: ${listed(steps.it.conflicts, "none")}. It would
         set them to ISTIO_MUTUAL, and accept plain text only if you gave "relaxFor". Check who changed the policy or the rules.

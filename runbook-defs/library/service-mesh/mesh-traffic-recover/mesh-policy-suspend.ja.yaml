@@ -8,6 +8,7 @@ parameters.name: ポリシーの名前
 parameters.period: 一時停止する最長時間
 was.evidence: 一時停止前のポリシー
 enforced.message: ${params.name} は ALLOW でも DENY でもないか、すでに istio.io/dry-run が付いています。管理元で変更してください。
+finding.fix: ポリシー ${params.name} を一時停止
 finding.message: >-
   ${steps.was.kind} ポリシー ${params.name} は適用中です。実行すると最長 ${params.period} 停止します。${vars.effect.ja}。
   意図的な遮断でないかと、プロキシのログの rbac_access_denied を確認してください。

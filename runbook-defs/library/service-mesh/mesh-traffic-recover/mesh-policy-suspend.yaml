@@ -28,6 +28,7 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Suspend the policy ${params.name}
       message: >-
         The ${steps.was.kind} policy ${params.name} is enforced. It would suspend it for up to ${params.period}. ${vars.effect.en}.
         Check whether it was meant to keep someone out, and for rbac_access_denied in the proxy's log.

@@ -3,6 +3,7 @@ title: プロキシの設定が古い Deployment の再起動
 parameters.namespace: Namespace
 parameters.name: Deployment の名前
 parameters.steady: 正常な状態を保つべき時間
+finding.fix: ${vars.workload} を再起動
 finding.message: >-
   ${vars.workload} の Pod は ${steps.app.desired} 個中 ${steps.app.available}
   個が利用可能です。実行すると再起動します。 istioctl proxy-status か linkerd check --proxy

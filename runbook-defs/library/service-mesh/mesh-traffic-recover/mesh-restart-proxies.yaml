@@ -12,6 +12,7 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
+      fix: Restart ${vars.workload}
       message: >-
         ${vars.workload} has ${steps.app.available} of ${counted(steps.app.desired, "pod")} available. It would restart them.
         Check istioctl proxy-status or linkerd check --proxy.

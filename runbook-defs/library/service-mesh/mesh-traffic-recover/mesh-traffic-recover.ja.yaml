@@ -30,10 +30,9 @@ byHand.message: >-
   ${steps.route.routes.join(", ")} の ${vars.from} が失敗しています:
   ${vars.shown.ja}。ルートは管理元で変更してください。 Tasuki が変更できるのは、ルートが 1
   つ、同じルールの正常な宛先が 1 つで、Flux やコントローラーの管理外の場合です。${vars.owner.name}
-finding.message: >-
-  ${steps.route.routes[0]} は、Ready な Pod が ${vars.bad[0].ready} 個の ${vars.from}
-  にトラフィックを送っています（${vars.shown.ja}）。実行すると ${vars.to}
-  に移します。移行先が負荷に耐えられるかと、ルートの変更者を確認してください。
+finding.fix: トラフィックを ${vars.to} へ移す
+finding.cause: ${steps.route.routes[0]} は、Ready な Pod が ${vars.bad[0].ready} 個の ${vars.from} にトラフィックを送っています（${vars.shown.ja}）。
+finding.advice: 実行すると ${vars.to} に移します。移行先が負荷に耐えられるかと、ルートの変更者を確認してください。
 sized.message: ${vars.to} の負荷が 2 倍を超えます（${vars.shown.ja}）。必要な Ready な Pod の数を pods=N で指定して、もう一度開始してください。
 sealed.evidence: 変更前の宛先と重み
 move.gate: ${vars.from} の全トラフィックを ${vars.to} に移しますか？ 現在は ${vars.shown.ja}。Argo CD 管理下では自動同期を一時停止し、Git がクラスターと一致したら再承認なしで再開します。

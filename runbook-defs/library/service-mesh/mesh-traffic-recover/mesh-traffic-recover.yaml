@@ -113,10 +113,15 @@ steps:                                    # a false assert undoes and ends the r
         when: run.mode == "diagnose"
         finish:
           outcome: done
-          message: >-
-            ${steps.route.routes[0]} sends traffic to ${vars.from}, which has ${counted(vars.bad[0].ready, "Ready pod")}
-            (${vars.shown.en}). It would move that traffic to ${vars.to}. Check whether that can take the load, and who changed the
-            route.
+          fix: Move the traffic to ${vars.to}
+          finding:
+            object: ${steps.route.routes[0]}
+            cause: >-
+              ${steps.route.routes[0]} sends traffic to ${vars.from}, which has ${counted(vars.bad[0].ready, "Ready pod")}
+              (${vars.shown.en}).
+            advice: It would move that traffic to ${vars.to}. Check whether that can take the load, and who changed the route.
+            before: ${vars.from}
+            after: ${vars.to}
       - id: sized                         # with no pods to compare, the good one's load may at most double
         assert: >-
           params.pods.hasValue() || vars.bad[0].pods > 0

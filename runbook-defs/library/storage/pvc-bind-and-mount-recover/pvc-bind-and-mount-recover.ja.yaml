@@ -13,8 +13,12 @@ well.message: ${params.claim} はバインド済みで、待っている Pod は
 deadNode.message: ${params.claim} のボリュームは NotReady の ${steps.it.deadNode} にアタッチされています。
 unbound.message: '${params.claim} は ${steps.it.claim.phase} です。StorageClass: ${listed(steps.it.claim.storageClass, "なし")}。直近の警告: ${listed(steps.it.warning, "なし")}。StorageClass の有無と、ドライバーの IAM ロール・KMS キーを確認してください。警告がなければ最初の Pod を待っているだけかもしれません。pod-pending-resolve を使ってください。'
 unmounted.message: '${params.claim} はバインド済みですが、Pod が待機しています。直近の警告: ${listed(steps.it.warning, "なし")}。node affinity conflict ならボリュームの AZ にノードを追加します。Multi-Attach なら別の Pod が使用中です。EFS ならノードの AZ にマウントターゲットがあり、セキュリティグループが 2049 番を許可しているか確認します。ファイルシステムの破損には pvc-restore-from-backup を使います。'
-findingStale.message: ${params.claim} のボリュームは、存在しない ${steps.it.stale[0].nodeName} にアタッチされた扱いです。実行するとそのアタッチを削除します。CSI コントローラーが削除しなかった理由を確認してください。
-findingSilent.message: ${params.claim} は未バインドで、${vars.controller} から応答がありません。実行するとこのコントローラーを再起動します。インストールされているかと、そのログを確認してください。
+findingStale.fix: ${params.claim} の残ったアタッチを削除
+findingStale.cause: ${params.claim} のボリュームは、存在しない ${steps.it.stale[0].nodeName} にアタッチされた扱いです。
+findingStale.advice: 実行するとそのアタッチを削除します。CSI コントローラーが削除しなかった理由を確認してください。
+findingSilent.fix: ${vars.controller} を再起動
+findingSilent.cause: ${params.claim} は未バインドで、${vars.controller} から応答がありません。
+findingSilent.advice: 実行するとこのコントローラーを再起動します。インストールされているかと、そのログを確認してください。
 before.evidence: 変更前の PVC
 detach.title: 存在しないノードへのアタッチを削除
 detach.gate: ${steps.it.stale[0].nodeName} は存在しません。${steps.it.claim.volume} のアタッチを削除しますか？データは残ります。

@@ -59,16 +59,20 @@ decide:
     when: run.mode == "diagnose" && vars.stale
     finish:
       outcome: done
-      message: >-
-        The volume of ${params.claim} counts as attached to ${steps.it.stale[0].nodeName}, which no longer exists. It would
-        delete that attachment. Check why the CSI controller has not.
+      fix: Delete the stale attachment of ${params.claim}
+      finding:
+        object: PersistentVolumeClaim/${params.claim}
+        cause: The volume of ${params.claim} counts as attached to ${steps.it.stale[0].nodeName}, which no longer exists.
+        advice: It would delete that attachment. Check why the CSI controller has not.
   - id: findingSilent
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${params.claim} is not bound, and ${vars.controller} has reported nothing. It would restart that controller.
-        Check whether it is installed, and its logs.
+      fix: Restart ${vars.controller}
+      finding:
+        object: PersistentVolumeClaim/${params.claim}
+        cause: ${params.claim} is not bound, and ${vars.controller} has reported nothing.
+        advice: It would restart that controller. Check whether it is installed, and its logs.
 
 protect:
   - id: before

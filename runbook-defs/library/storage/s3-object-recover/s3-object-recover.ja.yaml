@@ -24,11 +24,12 @@ finish-2.message: >-
   s3://${params.bucket}/${params.prefix} に ${params.time} 以降の削除・書き込みはありません。
   より前の時刻を試してください。
   ID 指定で削除されたバージョンは痕跡が残らないため、AWS Backup とレプリカを確認してください。
-finding.message: >-
+finding.fix: ${params.bucket} のオブジェクトを復元
+finding.cause: >-
   ${params.time} 以降、s3://${params.bucket}/${params.prefix} で ${steps.listing.deleted} 件が削除され、${steps.listing.written} 件が書き込まれました${steps.listing.more ? "（先頭 2,000 バージョンのみの集計）" : ""}。
+finding.evidence.0: >-
   ${steps.kept.expiry > 0 ? "旧バージョンはライフサイクルルールにより " + string(steps.kept.expiry) + " 日で削除されます" : "旧バージョンを削除するライフサイクルルールはありません"}。
-  実行するとその時刻のバージョンに戻します。
-  先に実行者を特定し、compromised-identity-contain などで止めてください。
+finding.advice: 実行するとその時刻のバージョンに戻します。先に実行者を特定し、compromised-identity-contain などで止めてください。
 chosen.message: ${params.bucket} 全体の正常な更新も戻ってしまいます。prefix または wholeBucket=true を指定してください。
 restore.title: ${params.time} 時点のバージョンを復元
 restore.gate: >-

@@ -65,12 +65,20 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        Since ${params.time}, ${counted(steps.listing.deleted, "object was", "objects were")} deleted in
-        s3://${params.bucket}/${params.prefix} and ${steps.listing.written} written${steps.listing.more ? ", among the first 2,000 versions
-        alone" : ""}. ${steps.kept.expiry > 0 ? "A lifecycle rule deletes old versions after " + string(steps.kept.expiry) + " days." : "No
-        lifecycle rule deletes old versions."} It would bring the versions of that time back. Check who did it, and stop them first, such as
-        with compromised-identity-contain.
+      fix: Restore the objects of ${params.bucket}
+      finding:
+        object: s3://${params.bucket}/${params.prefix}
+        cause: >-
+          Since ${params.time}, ${counted(steps.listing.deleted, "object was", "objects were")} deleted in
+          s3://${params.bucket}/${params.prefix} and ${steps.listing.written} written${steps.listing.more ? ", among the first 2,000
+          versions alone" : ""}.
+        evidence:
+          - >-
+            ${steps.kept.expiry > 0 ? "A lifecycle rule deletes old versions after " + string(steps.kept.expiry) + " days."
+            : "No lifecycle rule deletes old versions."}
+        advice: >-
+          It would bring the versions of that time back. Check who did it, and stop them first, such as with
+          compromised-identity-contain.
   - id: chosen
     assert: params.prefix != "" || params.wholeBucket
     message: This would overwrite the good writes in all of ${params.bucket}. Specify "prefix", or wholeBucket=true.

@@ -14,7 +14,13 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: ${params.id} depends on burst credits. It would switch to elastic throughput. Check MeteredIOBytes for the cost.
+      fix: Switch ${params.id} to elastic throughput
+      finding:
+        object: ${params.id}
+        cause: ${params.id} depends on burst credits.
+        advice: It would switch to elastic throughput. Check MeteredIOBytes for the cost.
+        before: bursting
+        after: elastic
   - id: elastic
     title: Switch to elastic throughput
     gate: Switch ${params.id} to elastic throughput? Each GB that is read or written is billed from then on.

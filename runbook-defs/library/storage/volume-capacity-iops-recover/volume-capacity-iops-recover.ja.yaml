@@ -23,10 +23,9 @@ expandable.message: >-
   ${params.volume} の使用率は ${vars.used.ja} です。StorageClass「${vars.claim.storageClass}」に allowVolumeExpansion
   を設定してください。
 bounded.message: ${vars.newGi}Gi はこのランブックの上限 ${limits.maxVolumeTi} TiB を超えます。percent を下げてください。
-finding.message: >-
-  ${params.volume}（${steps.disk.id}、${vars.oldGi}Gi）の容量または inode の使用率は ${vars.used.ja}
-  です。実行するとスナップショットを取得し、${vars.newGi}Gi
-  に拡張します。次の変更まで数時間かかることがあるため、増加の原因と速さを確認してください。
+finding.fix: ${params.volume} を ${vars.newGi}Gi に拡張
+finding.cause: ${params.volume}（${steps.disk.id}、${vars.oldGi}Gi）の容量または inode の使用率は ${vars.used.ja} です。
+finding.advice: 実行するとスナップショットを取得し、${vars.newGi}Gi に拡張します。次の変更まで数時間かかることがあるため、増加の原因と速さを確認してください。
 grow.gate: >-
   ${params.volume} の使用率は ${vars.used.ja} です。${vars.oldGi}Gi から ${vars.newGi}Gi に拡張しますか？
   後から縮小はできません。

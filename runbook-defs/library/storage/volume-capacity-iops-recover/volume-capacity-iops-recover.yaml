@@ -106,9 +106,15 @@ steps:                                    # a false assert undoes and ends the r
         when: run.mode == "diagnose"
         finish:
           outcome: done
-          message: >-
-            ${params.volume} (${steps.disk.id}, ${vars.oldGi}Gi) is ${vars.used.en}, in bytes or inodes. It would take a snapshot
-            and grow it to ${vars.newGi}Gi. Check what fills it and how fast: the next change may have to wait for hours.
+          fix: Grow ${params.volume} to ${vars.newGi}Gi
+          finding:
+            object: ${params.volume}
+            cause: ${params.volume} (${steps.disk.id}, ${vars.oldGi}Gi) is ${vars.used.en}, in bytes or inodes.
+            advice: >-
+              It would take a snapshot and grow it to ${vars.newGi}Gi. Check what fills it and how fast: the next change may have
+              to wait for hours.
+            before: ${vars.oldGi}Gi
+            after: ${vars.newGi}Gi
       - id: grow
         title: Take a snapshot and grow the volume
         gate: ${params.volume} is ${vars.used.en}. Grow it from ${vars.oldGi}Gi to ${vars.newGi}Gi? It can never shrink again.

@@ -9,10 +9,9 @@ notInstance.message: >-
 possible.message: >-
   ${params.id}（${vars.was.volumeType}、${vars.was.iops}
   IOPS）はこの手順では高速化できません。タイプかサイズを変更してください。
-finding.message: >-
-  ${params.id} は ${vars.was.iops} IOPS、${vars.was.throughput} MiB/s
-  で、インスタンス側の上限超過は${steps.limits.orValue([]).exists(l, l.steps.exceeded.found.orValue(false)) ? "報告されていません" : "不明です"}。実行するとスナップショットを取得し、${vars.iops} と ${vars.throughput}
-  に上げます。バックアップなど、I/O の発生源を確認してください。
+finding.fix: ${params.id} の IOPS とスループットを引き上げ
+finding.cause: '${params.id} は ${vars.was.iops} IOPS、${vars.was.throughput} MiB/s で、インスタンス側の上限超過は${steps.limits.orValue([]).exists(l, l.steps.exceeded.found.orValue(false)) ? "報告されていません" : "不明です"}。'
+finding.advice: 実行するとスナップショットを取得し、${vars.iops} と ${vars.throughput} に上げます。バックアップなど、I/O の発生源を確認してください。
 faster.gate: >-
   ${params.id} のスナップショットを取得し、${vars.was.iops} IOPS から ${vars.iops} IOPS、${vars.throughput} MiB/s に上げますか？
   以降の費用が増え、スナップショットは残ります。

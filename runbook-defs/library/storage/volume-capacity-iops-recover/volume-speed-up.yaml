@@ -34,11 +34,18 @@ steps:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${params.id} has ${vars.was.iops} IOPS and ${vars.was.throughput} MiB/s, and ${
-        steps.limits.orValue([]).exists(l, l.steps.exceeded.found.orValue(false)) ? "its instance reports no limit"
-        : "it is not known whether its instance is the limit"}. It would take
-        a snapshot and raise them to ${vars.iops} and ${vars.throughput}. Check what reads and writes so much, such as a backup.
+      fix: Raise the IOPS and throughput of ${params.id}
+      finding:
+        object: ${params.id}
+        cause: >-
+          ${params.id} has ${vars.was.iops} IOPS and ${vars.was.throughput} MiB/s, and ${ steps.limits.orValue([]).exists(l,
+          l.steps.exceeded.found.orValue(false)) ? "its instance reports no limit" : "it is not known whether its instance is the
+          limit"}.
+        advice: >-
+          It would take a snapshot and raise them to ${vars.iops} and ${vars.throughput}. Check what reads and writes so much,
+          such as a backup.
+        before: ${vars.was.iops} IOPS, ${vars.was.throughput} MiB/s
+        after: ${vars.iops} IOPS, ${vars.throughput} MiB/s
   - id: faster
     title: Take a snapshot and speed the volume up
     gate: >-

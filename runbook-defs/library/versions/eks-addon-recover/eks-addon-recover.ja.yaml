@@ -13,7 +13,10 @@ well.message: '${params.addon} ${steps.it.version} は ${steps.it.status} です
 byHand.message: '${params.addon} は再適用しても解決しません。${steps.it.issues.join(" ")} レプリカ不足には pod-pending-resolve か pod-crashloop-recover、Webhook の拒否には admission-webhook-bypass を使い、それ以外は IAM ロールを確認してください。${steps.it.changed} の変更が発端なら version を指定します。1 つ前のバージョン: ${listed(vars.older, "なし")}。'
 fits.message: EKS は Kubernetes ${steps.cluster.version} 向けに ${params.addon} ${vars.wanted} を提供していません。
 near.message: vpc-cni はマイナーバージョンを 1 つずつ変更します。現在は ${steps.it.version} です。
-finding.message: '${params.addon} ${steps.it.version} は ${steps.it.status} です。問題: ${listed(steps.it.issues, "なし")}。実行すると ${vars.wanted} を適用します。競合が残る場合は、その設定を誰が必要としているか確認してから overwrite を指定してください。1 つ前のバージョン: ${listed(vars.older, "提供なし")}。'
+finding.fix: ${params.addon} ${vars.wanted} を適用
+finding.cause: ${params.addon} ${steps.it.version} は ${steps.it.status} です。
+finding.evidence.0: '問題: ${listed(steps.it.issues, "なし")}。'
+finding.advice: '実行すると ${vars.wanted} を適用します。競合が残る場合は、その設定を誰が必要としているか確認してから overwrite を指定してください。1 つ前のバージョン: ${listed(vars.older, "提供なし")}。'
 before.evidence: 変更前のアドオンと設定
 apply.title: ${params.addon} ${vars.wanted} を適用
 apply.gate: ${params.addon} ${vars.wanted} を適用しますか？現在は ${steps.it.version} で、全ノードの Pod が入れ替わる可能性があります。OVERWRITE の場合、クラスター内の手動変更は失われ、戻せません。

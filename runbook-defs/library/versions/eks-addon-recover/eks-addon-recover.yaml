@@ -78,10 +78,17 @@ decide:
     when: run.mode == "diagnose"
     finish:
       outcome: done
-      message: >-
-        ${params.addon} ${steps.it.version} is ${steps.it.status}. Issues: ${listed(steps.it.issues, "none")}. It would apply
-        ${vars.wanted}. If a conflict stays, check who needs those settings before you specify "overwrite". The version
-        before this one: ${listed(vars.older, "none is offered")}.
+      fix: Apply ${params.addon} ${vars.wanted}
+      finding:
+        object: ${params.addon}
+        cause: ${params.addon} ${steps.it.version} is ${steps.it.status}.
+        evidence:
+          - 'Issues: ${listed(steps.it.issues, "none")}.'
+        advice: >-
+          It would apply ${vars.wanted}. If a conflict stays, check who needs those settings before you specify "overwrite". The
+          version before this one: ${listed(vars.older, "none is offered")}.
+        before: ${steps.it.version}
+        after: ${vars.wanted}
 
 protect:
   - id: before

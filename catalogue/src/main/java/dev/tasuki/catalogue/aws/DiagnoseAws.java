@@ -8,6 +8,7 @@ import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import java.time.Duration;
 import java.util.List;
 
@@ -63,7 +64,7 @@ public final class DiagnoseAws {
       @Describe(
               value = "The same finding in parts, which the run keeps and shows as a card.",
               example = "{ causes: [ { object: orders } ] }")
-          AwsFinding details) {
+          FindingDetails details) {
     public Output {
       causes = List.copyOf(causes);
     }

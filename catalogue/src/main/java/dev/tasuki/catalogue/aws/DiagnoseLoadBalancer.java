@@ -9,6 +9,7 @@ import dev.tasuki.catalogue.SameAs;
 import dev.tasuki.catalogue.Timing;
 import dev.tasuki.catalogue.TypeName;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import java.time.Duration;
 import java.util.List;
 
@@ -86,7 +87,7 @@ public final class DiagnoseLoadBalancer {
       @Describe(
               value = "The same finding in parts, which the run keeps and shows as a card.",
               example = "{ causes: [ { object: api } ] }")
-          AwsFinding details) {
+          FindingDetails details) {
     public Output {
       causes = List.copyOf(causes);
       outliers = List.copyOf(outliers);

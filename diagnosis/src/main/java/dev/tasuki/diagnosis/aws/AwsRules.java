@@ -1,9 +1,9 @@
 package dev.tasuki.diagnosis.aws;
 
-import dev.tasuki.catalogue.aws.AwsFinding;
 import dev.tasuki.catalogue.aws.DiagnoseAws;
 import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import dev.tasuki.diagnosis.aws.AwsFacts.HealthEvent;
 import dev.tasuki.diagnosis.aws.AwsFacts.TrailChange;
 import dev.tasuki.diagnosis.metrics.Rise;
@@ -90,9 +90,9 @@ public final class AwsRules {
         details(causes, entries, facts));
   }
 
-  private static AwsFinding details(List<Entry> causes, List<Entry> entries, AwsFacts facts) {
+  private static FindingDetails details(List<Entry> causes, List<Entry> entries, AwsFacts facts) {
     List<AwsResource> blamed = causes.stream().map(Entry::resource).toList();
-    return AwsFinding.of(
+    return FindingDetails.of(
         Text.EMPTY,
         causes.stream().map(cause -> cause(cause, entries)).toList(),
         facts.changes().stream()
@@ -100,7 +100,7 @@ public final class AwsRules {
             .sorted(Comparator.comparing(TrailChange::at).reversed())
             .map(
                 it ->
-                    new AwsFinding.Change(
+                    new FindingDetails.Change(
                         it.at(), ShortText.of(it.resource().id(), 255), it.by(), it.operation()))
             .distinct()
             .toList(),
@@ -118,7 +118,7 @@ public final class AwsRules {
   }
 
   /** Its evidence is the error, and what else has happened to the resource. */
-  private static AwsFinding.Cause cause(Entry cause, List<Entry> entries) {
+  private static FindingDetails.Cause cause(Entry cause, List<Entry> entries) {
     AwsResource resource = cause.resource();
     List<Text> evidence = new ArrayList<>();
     evidence.add(
@@ -131,7 +131,7 @@ public final class AwsRules {
         .filter(one -> one.resource().equals(resource) && !one.equals(cause))
         .map(AwsRules::sentence)
         .forEach(evidence::add);
-    return AwsFinding.Cause.of(resource.id(), sentence(cause), evidence, cause.advice());
+    return FindingDetails.Cause.of(resource.id(), sentence(cause), evidence, cause.advice());
   }
 
   private static Text sentence(Entry entry) {

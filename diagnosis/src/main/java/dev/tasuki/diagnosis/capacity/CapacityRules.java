@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity.Action;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity.Kind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity.Remedy;
+import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import dev.tasuki.diagnosis.snapshot.ApiEvent;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
@@ -39,12 +40,7 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
             Amounts.RESOURCES.stream().flatMap(resource -> quotas(resource).stream()))
         .flatMap(some -> some)
         .forEach(shortage -> first.putIfAbsent(shortage.kind(), shortage));
-    List<Text> parts = new ArrayList<>(List.of(cluster.gaps()));
-    if (first.isEmpty()) {
-      parts.add(Text.of("capacity.no-cause"));
-    }
-    first.values().stream().limit(LISTED).forEach(shortage -> parts.add(shortage.text()));
-    parts.add(
+    Text totals =
         Text.of(
             "capacity.totals",
             cluster.openNodes().count(),
@@ -52,14 +48,30 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
             Amounts.shown(requested("cpu"), "cpu"),
             Amounts.shown(allocatable("cpu").sum(), "cpu"),
             Amounts.shown(requested("memory"), "memory"),
-            Amounts.shown(allocatable("memory").sum(), "memory")));
+            Amounts.shown(allocatable("memory").sum(), "memory"));
+    List<Shortage> listed = first.values().stream().limit(LISTED).toList();
+    Text noCause = listed.isEmpty() ? Text.of("capacity.no-cause") : Text.EMPTY;
+    List<Text> parts = new ArrayList<>(List.of(cluster.gaps(), noCause));
+    listed.forEach(shortage -> parts.addAll(List.of(shortage.summary(), shortage.advice())));
+    parts.add(totals);
     return new DiagnoseCapacity.Output(
         List.copyOf(first.keySet()),
         Bilingual.of(Text.join(" ", parts.stream().filter(part -> !part.isEmpty()).toList())),
         cluster.unread().isEmpty(),
         waiting(cluster).count(),
         // A higher limit does not help while launches fail.
-        first.values().stream().findFirst().map(Shortage::fix).orElse(Remedy.MANUAL));
+        first.values().stream().findFirst().map(Shortage::fix).orElse(Remedy.MANUAL),
+        FindingDetails.of(
+            harm(),
+            listed.stream().map(shortage -> shortage.asCause(totals)).toList(),
+            List.of(),
+            List.of(),
+            List.of(cluster.gaps())));
+  }
+
+  private Text harm() {
+    long pods = waiting(cluster).count();
+    return pods == 0 ? Text.EMPTY : Text.of("capacity.harm", pods);
   }
 
   static Stream<Pod> waiting(ClusterObjects cluster) {
@@ -94,7 +106,9 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
             pod ->
                 new Shortage(
                     Kind.AUTOSCALER_DOWN,
+                    "Pod/" + pod.name(),
                     Text.of("capacity.autoscaler-down", autoscaler(pod), name(pod)),
+                    Text.EMPTY,
                     diagnose(pod)));
   }
 
@@ -135,7 +149,12 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
                       .filter(fix -> fix.action() == Action.ADD_NODES)
                       .findFirst()
                       .orElse(diagnose(pod));
-              return new Shortage(Kind.PODS_WAIT, text, nodes);
+              return new Shortage(
+                  Kind.PODS_WAIT,
+                  nodes.action() == Action.ADD_NODES ? nodes.name() : "Pod/" + pod.name(),
+                  text,
+                  Text.EMPTY,
+                  nodes);
             })
         .stream();
   }
@@ -164,14 +183,14 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
     long closed = cluster.all("Node").count() - cluster.openNodes().count();
     if (autoscalers().findAny().isPresent() || cluster.all("NodePool").findAny().isPresent()) {
       return Optional.of(
-          new Shortage(Kind.OVERCOMMIT, Text.of("capacity.overcommit-autoscaled", seen)));
+          new Shortage(Kind.OVERCOMMIT, "", seen, Text.of("capacity.overcommit-autoscaled")));
     } else if (closed > 0) {
       return Optional.of(
-          new Shortage(Kind.OVERCOMMIT, Text.of("capacity.overcommit-closed", seen, closed)));
+          new Shortage(Kind.OVERCOMMIT, "", seen, Text.of("capacity.overcommit-closed", closed)));
     }
     Remedy fix = cluster.unread().isEmpty() ? moreNodes(resource, missing) : Remedy.MANUAL;
     return Optional.of(
-        new Shortage(Kind.OVERCOMMIT, Text.of("capacity.overcommit-fixed", seen), fix));
+        new Shortage(Kind.OVERCOMMIT, fix.name(), seen, Text.of("capacity.overcommit-fixed"), fix));
   }
 
   /** Of the largest managed node group that takes any pod, or of the one that was named. */
@@ -225,12 +244,14 @@ public record CapacityRules(ClusterObjects cluster, DiagnoseCapacity.Input asked
             quota ->
                 new Shortage(
                     Kind.QUOTA_OVERCOMMIT,
+                    "",
                     Text.of(
                         "capacity.quotas",
                         resource,
                         Amounts.shown(promised, resource),
                         quota.namespace() + "/" + quota.name(),
-                        Amounts.shown(hard.applyAsDouble(quota), resource))));
+                        Amounts.shown(hard.applyAsDouble(quota), resource)),
+                    Text.of("capacity.quotas-advice")));
   }
 
   private double requested(String resource) {

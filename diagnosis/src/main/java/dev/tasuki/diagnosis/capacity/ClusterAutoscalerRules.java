@@ -33,11 +33,20 @@ record ClusterAutoscalerRules(ClusterObjects cluster, DiagnoseCapacity.Input ask
           ApiFields.group(ERROR, status)
               .map(said -> Text.literal(Shortage.quoted(said.replaceAll("\\s+", " "))))
               .orElse(Text.of("capacity.no-event"));
-      return Optional.of(new Shortage(Kind.LAUNCH_FAILS, Text.of("capacity.backoff", name, why)));
+      return Optional.of(
+          new Shortage(
+              Kind.LAUNCH_FAILS,
+              name,
+              Text.of("capacity.backoff", name, why),
+              Text.of("capacity.backoff-advice", name)));
     }
     if (status.matches("(?s).*(status|Health): +Unhealthy.*")) {
       return Optional.of(
-          new Shortage(Kind.NODES_DO_NOT_JOIN, Text.of("capacity.group-unhealthy", name)));
+          new Shortage(
+              Kind.NODES_DO_NOT_JOIN,
+              name,
+              Text.of("capacity.group-unhealthy", name),
+              Text.of("capacity.group-unhealthy-advice")));
     }
     long size = number(status, "cloudProviderTarget");
     long most = number(status, "maxSize");
@@ -57,7 +66,9 @@ record ClusterAutoscalerRules(ClusterObjects cluster, DiagnoseCapacity.Input ask
                 group ->
                     new Shortage(
                         Kind.GROUP_MAXIMUM,
+                        group,
                         Text.of("capacity.group-maximum", group, size, most),
+                        Text.of("capacity.group-maximum-advice"),
                         new Remedy(
                             Action.RAISE_GROUP_MAXIMUM,
                             "",
@@ -69,7 +80,9 @@ record ClusterAutoscalerRules(ClusterObjects cluster, DiagnoseCapacity.Input ask
                 () ->
                     new Shortage(
                         Kind.GROUP_MAXIMUM,
-                        Text.of("capacity.own-group-maximum", name, size, most, raised))));
+                        name,
+                        Text.of("capacity.own-group-maximum", name, size, most),
+                        Text.of("capacity.own-group-maximum-advice", name, raised))));
   }
 
   private static long number(String status, String field) {

@@ -37,7 +37,9 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
                     event ->
                         new Shortage(
                             Kind.LAUNCH_FAILS,
-                            Text.of("capacity.no-instances", Shortage.quoted(event.message())))),
+                            "Karpenter",
+                            Text.of("capacity.no-instances", Shortage.quoted(event.message())),
+                            Text.of("capacity.no-instances-advice"))),
             limits())
         .flatMap(some -> some);
   }
@@ -50,10 +52,10 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
             condition ->
                 new Shortage(
                     Kind.POOL_NOT_READY,
+                    "NodePool/" + pool.name(),
+                    Text.of("capacity.pool-not-ready", pool.name(), said(condition)),
                     Text.of(
-                        "capacity.pool-not-ready",
-                        pool.name(),
-                        said(condition),
+                        "capacity.pool-not-ready-advice",
                         pool.text("/spec/template/spec/nodeClassRef/kind").toLowerCase(Locale.ROOT),
                         pool.text("/spec/template/spec/nodeClassRef/name"))));
   }
@@ -75,7 +77,9 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
               _ ->
                   new Shortage(
                       Kind.TERMINATION_STUCK,
-                      Text.of("capacity.terminating", claim.name(), node, why)));
+                      "NodeClaim/" + claim.name(),
+                      Text.of("capacity.terminating", claim.name(), node, why),
+                      Text.of("capacity.terminating-advice")));
     }
     if (claim.condition("Launched", "True").isEmpty()) {
       return unmet(claim, "Launched")
@@ -84,7 +88,9 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
               condition ->
                   new Shortage(
                       Kind.LAUNCH_FAILS,
-                      Text.of("capacity.launch-fails", claim.name(), said(condition))));
+                      "NodeClaim/" + claim.name(),
+                      Text.of("capacity.launch-fails", claim.name(), said(condition)),
+                      Text.of("capacity.launch-fails-advice")));
     }
     return unmet(claim, "Registered")
         .or(() -> unmet(claim, "Initialized"))
@@ -93,10 +99,10 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
             condition ->
                 new Shortage(
                     Kind.NODES_DO_NOT_JOIN,
+                    "NodeClaim/" + claim.name(),
+                    Text.of("capacity.not-joined", claim.name(), said(condition)),
                     Text.of(
-                        "capacity.not-joined",
-                        claim.name(),
-                        said(condition),
+                        "capacity.not-joined-advice",
                         claim.text("/status/providerID").replaceFirst(".*/", ""))));
   }
 
@@ -147,12 +153,14 @@ record KarpenterRules(ClusterObjects cluster, DiagnoseCapacity.Input asked) {
             : String.valueOf(Amounts.raised(limit.most(), asked.percent()));
     return new Shortage(
         Kind.POOL_LIMIT,
+        "NodePool/" + limit.pool().name(),
         Text.of(
             "capacity.pool-limit",
             limit.pool().name(),
             resource,
             Amounts.shown(limit.used(), resource),
             before),
+        Text.of("capacity.pool-limit-advice"),
         new Remedy(Action.RAISE_POOL_LIMIT, "", limit.pool().name(), resource, before, after));
   }
 

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseNodeLoad;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseNodeLoad.Kind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseNodeLoad.Output;
+import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.values.message.Text;
@@ -28,10 +29,15 @@ public record NodeLoadRules(ClusterObjects cluster, ApiObject node, DiagnoseNode
 
   public Output judge() {
     if (node.condition("Ready", "True").isEmpty()) {
-      return output(Kind.NOT_READY, Text.of("capacity.node-not-ready", node.name()));
+      return caused(
+          Kind.NOT_READY, Text.EMPTY, Text.of("capacity.node-not-ready", node.name()), Text.EMPTY);
     }
     if (asked.resource().equals("disk") || node.condition("DiskPressure", "True").isPresent()) {
-      return output(Kind.DISK, Text.of("capacity.node-disk", node.name(), status("DiskPressure")));
+      return caused(
+          Kind.DISK,
+          Text.EMPTY,
+          Text.of("capacity.node-disk", node.name(), status("DiskPressure")),
+          Text.of("capacity.node-disk-advice", node.name()));
     }
     // Of CPU and memory the fuller one counts, whichever the alert was about.
     Optional<String> fuller =
@@ -39,7 +45,7 @@ public record NodeLoadRules(ClusterObjects cluster, ApiObject node, DiagnoseNode
             .filter(one -> used(node, one).isPresent())
             .max(Comparator.comparingDouble(this::share));
     if (fuller.isEmpty()) {
-      return output(
+      return withoutCause(
           Kind.UNMEASURED,
           Text.of("capacity.node-unmeasured", node.name(), status("MemoryPressure")));
     }
@@ -55,8 +61,8 @@ public record NodeLoadRules(ClusterObjects cluster, ApiObject node, DiagnoseNode
             top(uses, resource));
     if (share(resource) * 100 < asked.high()) {
       return asked.resource().equals("io")
-          ? output(Kind.IO, Text.of("capacity.node-io", seen))
-          : output(Kind.CALM, Text.of("capacity.node-calm", seen, asked.high()));
+          ? caused(Kind.IO, seen, Text.of("capacity.node-io"), Text.of("capacity.node-io-advice"))
+          : withoutCause(Kind.CALM, Text.of("capacity.node-calm", seen, asked.high()));
     }
     double size = Amounts.allocatable(node, resource);
     Optional<Use> greedy =
@@ -67,19 +73,26 @@ public record NodeLoadRules(ClusterObjects cluster, ApiObject node, DiagnoseNode
       return blame(greedy.get(), resource, seen);
     }
     if (uses.size() < pods().filter(Pod::ready).count()) {
-      return output(Kind.UNMEASURED, Text.of("capacity.node-partly-measured", seen));
+      return withoutCause(Kind.UNMEASURED, Text.of("capacity.node-partly-measured", seen));
     }
     double outside = share(resource) * size - uses.stream().mapToDouble(Use::used).sum();
     return outside >= size * OUTSIDE
-        ? output(
-            Kind.SYSTEM, Text.of("capacity.node-system", seen, Amounts.shown(outside, resource)))
-        : output(Kind.CROWDED, Text.of("capacity.node-crowded", seen));
+        ? caused(
+            Kind.SYSTEM,
+            seen,
+            Text.of("capacity.node-system", Amounts.shown(outside, resource)),
+            Text.of("capacity.node-system-advice"))
+        : caused(
+            Kind.CROWDED,
+            seen,
+            Text.of("capacity.node-crowded"),
+            Text.of("capacity.node-crowded-advice"));
   }
 
   private Output blame(Use use, String resource, Text seen) {
     ApiObject pod = use.pod().resource();
-    Text text =
-        Text.of("capacity.node-workload", seen, pod.namespace() + "/" + pod.name(), resource);
+    Text summary = Text.of("capacity.node-workload", pod.namespace() + "/" + pod.name(), resource);
+    Text advice = Text.of("capacity.node-workload-advice");
     String suffix = "-" + pod.labels().getOrDefault("pod-template-hash", "");
     boolean movable =
         pod.owner().startsWith("ReplicaSet/")
@@ -98,16 +111,20 @@ public record NodeLoadRules(ClusterObjects cluster, ApiObject node, DiagnoseNode
                                     < Amounts.allocatable(other, resource) * asked.high())
                         .isPresent());
     if (!movable || !room) {
-      return output(
+      return caused(
           Kind.WORKLOAD,
+          seen,
+          summary,
           Text.join(
               " ",
-              text,
+              advice,
               movable ? Text.of("capacity.node-no-room") : Text.of("capacity.node-unmovable")));
     }
     String deployment =
         pod.owner().substring("ReplicaSet/".length(), pod.owner().length() - suffix.length());
-    return new Output(node.name(), Kind.WORKLOAD, finding(text), pod.namespace(), deployment);
+    Output found = caused(Kind.WORKLOAD, seen, summary, advice);
+    return new Output(
+        node.name(), Kind.WORKLOAD, found.finding(), pod.namespace(), deployment, found.details());
   }
 
   /** It has no taint that this node lacks. */
@@ -181,27 +198,42 @@ public record NodeLoadRules(ClusterObjects cluster, ApiObject node, DiagnoseNode
         .orElse("Unknown");
   }
 
-  private Output output(Kind cause, Text text) {
-    return new Output(node.name(), cause, finding(text), "", "");
+  private Output withoutCause(Kind kind, Text text) {
+    return output(kind, List.of(), text);
   }
 
-  private Bilingual finding(Text text) {
-    Stream<Text> warning =
-        cluster
-            .warnings()
-            .filter(event -> event.about().equals(node.name()))
-            .limit(1)
-            .map(
-                event ->
-                    Text.of(
-                        "capacity.node-warning",
-                        event.resource().text("/reason"),
-                        Shortage.quoted(event.message())));
-    return Bilingual.of(
-        Text.join(
-            " ",
-            Stream.concat(Stream.of(cluster.gaps(), text), warning)
-                .filter(part -> !part.isEmpty())
-                .toList()));
+  private Output caused(Kind kind, Text seen, Text summary, Text advice) {
+    FindingDetails.Cause cause =
+        FindingDetails.Cause.of("Node/" + node.name(), summary, List.of(seen, warning()), advice);
+    return output(kind, List.of(cause), seen, summary, advice);
+  }
+
+  private Output output(Kind kind, List<FindingDetails.Cause> causes, Text... sentences) {
+    List<Text> paragraph =
+        Stream.of(Stream.of(cluster.gaps()), Stream.of(sentences), Stream.of(warning()))
+            .flatMap(some -> some)
+            .filter(part -> !part.isEmpty())
+            .toList();
+    return new Output(
+        node.name(),
+        kind,
+        Bilingual.of(Text.join(" ", paragraph)),
+        "",
+        "",
+        FindingDetails.of(Text.EMPTY, causes, List.of(), List.of(), List.of(cluster.gaps())));
+  }
+
+  private Text warning() {
+    return cluster
+        .warnings()
+        .filter(event -> event.about().equals(node.name()))
+        .findFirst()
+        .map(
+            event ->
+                Text.of(
+                    "capacity.node-warning",
+                    event.resource().text("/reason"),
+                    Shortage.quoted(event.message())))
+        .orElse(Text.EMPTY);
   }
 }

@@ -6,6 +6,8 @@ import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity.Action;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity.Kind;
 import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity.Remedy;
+import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,5 +166,35 @@ final class CapacityRulesTest {
     assertThat(judge("NodeClaim").finding().en())
         .startsWith("These kinds could not be read")
         .contains("NodeClaim");
+  }
+
+  @Test
+  void theFindingIsAlsoGivenInParts() {
+    pool("general", "'cpu':'100'", "'cpu':'96'");
+    waitingPod();
+
+    FindingDetails details = judge("ConfigMap").details();
+
+    FindingDetails.Cause first = details.causes().getFirst();
+    assertThat(details.harm().en()).isEqualTo("Pods that wait for a node: 1.");
+    assertThat(List.of(first.object(), first.summary().en(), first.before(), first.after()))
+        .containsExactly(
+            "NodePool/general",
+            "The NodePool general uses 96 of its cpu limit of 100.",
+            "100",
+            "150");
+    assertThat(details.causes().get(1).namespace()).isEqualTo("shop");
+    assertThat(details.unchecked())
+        .singleElement()
+        .satisfies(line -> assertThat(line.en()).contains("ConfigMap"));
+    assertThat(judge().finding().en()).startsWith(first.summary().en() + " " + first.advice().en());
+  }
+
+  @Test
+  void aClusterWithRoomHasNeitherHarmNorCause() {
+    pool("general", "'cpu':'100'", "'cpu':'20'");
+
+    assertThat(judge().details().causes()).isEmpty();
+    assertThat(judge().details().harm().en()).isEmpty();
   }
 }

@@ -45,6 +45,17 @@ final class NodeLoadRulesTest {
     DiagnoseNodeLoad.Output found = judge("cpu");
     assertThat(found.cause()).isEqualTo(cause);
     assertThat(found.deployment()).isEqualTo(moved);
+    assertThat(found.details().causes())
+        .hasSize(cause == Kind.CALM ? 0 : 1)
+        .allSatisfy(
+            it ->
+                assertThat(found.finding().en())
+                    .isEqualTo(
+                        it.evidence().getFirst().en()
+                            + " "
+                            + it.summary().en()
+                            + " "
+                            + it.advice().en()));
     assertThat(found.finding().en()).contains("shop/api-7c9d8-x2x4z");
   }
 

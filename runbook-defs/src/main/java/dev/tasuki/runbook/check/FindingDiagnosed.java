@@ -4,6 +4,8 @@ import dev.tasuki.catalogue.aws.DiagnoseAws;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity;
+import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseNodeLoad;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.FinishFinding;
 import dev.tasuki.runbook.definition.Step;
@@ -21,7 +23,9 @@ final class FindingDiagnosed implements Rule {
           Diagnose.CONTRACT.name(),
           DiagnoseAws.CONTRACT.name(),
           DiagnoseLoadBalancer.CONTRACT.name(),
-          DiagnoseDatabase.CONTRACT.name());
+          DiagnoseDatabase.CONTRACT.name(),
+          DiagnoseCapacity.CONTRACT.name(),
+          DiagnoseNodeLoad.CONTRACT.name());
 
   @Override
   public void check(Subject subject) {

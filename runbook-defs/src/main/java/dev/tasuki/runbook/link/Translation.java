@@ -200,6 +200,7 @@ public final class Translation {
         case FinishFinding.OfDiagnoses _ -> new FinishFinding.OfDiagnoses(language);
         case FinishFinding.Stated it ->
             new FinishFinding.Stated(
+                language,
                 it.object(),
                 template(name + ".harm", it.harm()),
                 template(name + ".cause", it.cause()),

@@ -282,13 +282,14 @@ public final class PlannedSteps {
         new Called(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  /**
-   * The message of a {@code finish}, after a placeholder for the finding if the result begins with
-   * that.
-   */
+  /** What a {@code finish} says, with a placeholder for a finding that its diagnoses will give. */
   public static Template result(Step.Finish finish) {
-    return finish.finding().orElse(null) instanceof FinishFinding.OfDiagnoses
-        ? new Template(("${steps.diagnosis.finding} " + finish.message().text()).strip())
-        : finish.message();
+    return switch (finish.finding().orElse(null)) {
+      case FinishFinding.OfDiagnoses _ ->
+          new Template(("${steps.diagnosis.finding} " + finish.message().text()).strip());
+      case FinishFinding.Stated stated ->
+          finish.message().text().isEmpty() ? stated.paragraph() : finish.message();
+      case null -> finish.message();
+    };
   }
 }

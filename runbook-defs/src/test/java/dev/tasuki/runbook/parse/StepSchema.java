@@ -244,7 +244,7 @@ final class StepSchema {
                 "outcome",
                 word("How it ended.", Keywords.OUTCOMES.keySet()),
                 "message",
-                text("The text that is shown. Required, except with finding: true."),
+                text("The text that is shown. Required, except with a finding."),
                 "finding",
                 schema(
                     "description",

@@ -8,6 +8,11 @@ import dev.tasuki.values.json.Json;
 import dev.tasuki.values.yaml.YamlWriter;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The failure of the default demo, and of {@code up scenario node}: a node is NotReady.
@@ -50,6 +55,7 @@ public record NodeOutage(String node, RunbookTestAlert alert, boolean needsDiagn
     if (sandbox.kubernetes() instanceof FakeKubernetes fake) {
       String node = sandbox.nodeOfOrders();
       fake.failNodeAndItsPods(node);
+      recordUsualLoad(sandbox, node);
       String alert =
           """
           name: KubeStatefulSetReplicasMismatch
@@ -68,6 +74,39 @@ public record NodeOutage(String node, RunbookTestAlert alert, boolean needsDiagn
         """
             .formatted(node, sandbox.clusterName());
     return new NodeOutage(node, read(alert), false);
+  }
+
+  /** As EC2 does for every instance, so that a diagnosis has something to rule out. */
+  private static void recordUsualLoad(Sandbox sandbox, String node) {
+    String instance =
+        sandbox
+            .kubernetes()
+            .node(node)
+            .orElseThrow()
+            .at("/spec/providerID")
+            .asText()
+            .replaceFirst(".*/", "");
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+    List<Map<String, Object>> points =
+        IntStream.rangeClosed(1, 30)
+            .mapToObj(
+                ago ->
+                    Map.<String, Object>of(
+                        "MetricName",
+                        "CPUUtilization",
+                        "Dimensions",
+                        List.of(Map.of("Name", "InstanceId", "Value", instance)),
+                        "Timestamp",
+                        now.minus(ago, ChronoUnit.MINUTES).toString(),
+                        "Value",
+                        35))
+            .toList();
+    var _ =
+        sandbox
+            .aws()
+            .call(
+                "cloudwatch:PutMetricData",
+                Json.write(Map.of("Namespace", "AWS/EC2", "MetricData", points)));
   }
 
   private static RunbookTestAlert read(String alert) {

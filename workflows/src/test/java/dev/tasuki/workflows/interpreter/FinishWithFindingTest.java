@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -56,8 +57,13 @@ final class FinishWithFindingTest {
   }
 
   private static RunView stated() {
+    return stated("All of it in one paragraph.");
+  }
+
+  private static RunView stated(String message) {
     FinishFinding finding =
         new FinishFinding.Stated(
+            "en",
             new Template("orders/index/a"),
             Optional.of(new Template("${6 * 7} writes fail.")),
             new Template("It has too little capacity."),
@@ -65,8 +71,7 @@ final class FinishWithFindingTest {
             Optional.empty(),
             Optional.of(new Template("5")),
             Optional.of(new Template("10")));
-    return new World(
-            SampleRunbooks.of(finish("All of it in one paragraph.", finding)), Mode.DIAGNOSE)
+    return new World(SampleRunbooks.of(finish(message, finding)), Mode.DIAGNOSE)
         .go()
         .ended(RunState.DONE)
         .view();
@@ -87,10 +92,13 @@ final class FinishWithFindingTest {
   }
 
   @Test
-  void theCardKeepsTheRemarkThatALongParagraphHasCutFromTheResult() {
+  void aLongParagraphIsCutAndTheRemarkStays() {
     RunView view = diagnosed("It has no room. ".repeat(80), "en", "Grow it.");
 
-    assertThat(view.result().english()).doesNotContain("Grow it.");
+    assertThat(view.result().english())
+        .startsWith("It has no room.")
+        .endsWith("… Grow it.")
+        .hasSizeLessThanOrEqualTo(1000);
     assertThat(card(view).cause()).isEqualTo("It is full.");
     assertThat(card(view).remark()).isEqualTo("Grow it.");
   }
@@ -121,5 +129,38 @@ final class FinishWithFindingTest {
     assertThat(card(view).harm()).isEqualTo("42 writes fail.");
     assertThat(card(view).evidence()).containsExactly("It has 5 units.");
     assertThat(card(view).change()).isEmpty();
+  }
+
+  @Test
+  void withoutAMessageTheSentencesOfAStatedFindingAreTheResult() {
+    assertThat(stated("").result().english())
+        .isEqualTo("42 writes fail. It has too little capacity. It has 5 units.");
+    assertThat(card(stated("")).remark()).isEmpty();
+  }
+
+  @Test
+  void theSameObjectDiagnosedAgainIsNoFurtherCause() {
+    RunView view =
+        new World(
+                SampleRunbooks.withDiagnosis(
+                    SampleRunbooks.action("first", "kubernetes.node-load"),
+                    SampleRunbooks.action("second", "kubernetes.node-load"),
+                    finish("", new FinishFinding.OfDiagnoses("en"))),
+                Mode.DIAGNOSE)
+            .says("kubernetes.node-load", load("It uses 91 %."))
+            .says("kubernetes.node-load", load("It uses 93 %."))
+            .go()
+            .ended(RunState.DONE)
+            .view();
+
+    assertThat(card(view).cause()).isEqualTo("It uses 91 %.");
+    assertThat(card(view).otherCauses()).isEmpty();
+    assertThat(card(view).commands()).containsExactly("kubectl describe Node/n1");
+  }
+
+  private static SortedMap<String, Object> load(String summary) {
+    Map<String, Object> cause = Map.of("object", "Node/n1", "summary", Map.of("en", summary));
+    return Json.tree(
+        Map.of("finding", Map.of("en", summary), "details", Map.of("causes", List.of(cause))));
   }
 }

@@ -66,7 +66,9 @@ public final class SampleRunbooks {
   /** A runbook whose catalogue has a diagnosis too. */
   static PinnedRunbook withDiagnosis(Step... steps) {
     SortedMap<String, ActionFacts> all = catalogue();
-    put(all, facts("aws.rds.diagnose", Risk.READ, Repeat.SAFE, new Inverse.NotNeeded("it reads")));
+    for (String action : List.of("aws.rds.diagnose", "kubernetes.node-load")) {
+      put(all, facts(action, Risk.READ, Repeat.SAFE, new Inverse.NotNeeded("it reads")));
+    }
     return new PinnedRunbook(of(steps).definition(), all);
   }
 

@@ -3,9 +3,9 @@ package dev.tasuki.activities.tests.aws;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.aws.diagnosis.DiagnoseDatabaseHandler;
-import dev.tasuki.catalogue.aws.AwsFinding;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase.Kind;
+import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -67,7 +67,7 @@ final class DiagnoseDatabaseIT {
         .containsSubsequence(
             "12 of 100 GiB", "full in 1.5 h", "pg_replication_slots", "choose a higher percentage");
     assertThat(found.finding().ja()).contains("1.5 時間で満杯");
-    AwsFinding.Cause cause = found.details().causes().getFirst();
+    FindingDetails.Cause cause = found.details().causes().getFirst();
     assertThat(List.of(cause.summary().en(), cause.before(), cause.after()))
         .containsExactly("The database orders is running out of storage.", "100 GiB", "125 GiB");
     assertThat(cause.advice().en()).contains("choose a higher percentage");

@@ -3,9 +3,9 @@ package dev.tasuki.activities.tests.aws;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.aws.diagnosis.DiagnoseLoadBalancerHandler;
-import dev.tasuki.catalogue.aws.AwsFinding;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer.Kind;
+import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -92,7 +92,7 @@ final class DiagnoseLoadBalancerIT {
                 .formatted(state, reason, description));
     assertThat(found.causes()).containsExactly(kind);
     assertThat(found.finding().en()).contains("1 of 2 targets of api", description, advice);
-    AwsFinding.Cause cause = found.details().causes().getFirst();
+    FindingDetails.Cause cause = found.details().causes().getFirst();
     assertThat(cause.object()).isEqualTo("api");
     assertThat(cause.summary().en()).contains(description).doesNotContain(advice);
     assertThat(cause.advice().en()).contains(advice);

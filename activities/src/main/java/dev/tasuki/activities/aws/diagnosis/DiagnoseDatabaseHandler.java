@@ -8,12 +8,12 @@ import dev.tasuki.activities.aws.diagnosis.DatabaseRules.Found;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
 import dev.tasuki.catalogue.answer.Masks;
-import dev.tasuki.catalogue.aws.AwsFinding;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase.Input;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase.Kind;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase.Output;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
@@ -95,7 +95,7 @@ public record DiagnoseDatabaseHandler(AwsCalls aws, InstantSource clock)
         db.name(),
         db.cluster(),
         new DatabaseStorage(db, input).growth(),
-        AwsFinding.of(
+        FindingDetails.of(
             Text.EMPTY,
             told.stream().map(one -> cause(one, input)).toList(),
             List.of(),
@@ -103,9 +103,9 @@ public record DiagnoseDatabaseHandler(AwsCalls aws, InstantSource clock)
             unchecked));
   }
 
-  private static AwsFinding.Cause cause(Found found, Input input) {
-    AwsFinding.Cause cause =
-        AwsFinding.Cause.of(found.db().name(), found.summary(), found.seen(), found.advice());
+  private static FindingDetails.Cause cause(Found found, Input input) {
+    FindingDetails.Cause cause =
+        FindingDetails.Cause.of(found.db().name(), found.summary(), found.seen(), found.advice());
     DiagnoseDatabase.Growth growth = new DatabaseStorage(found.db(), input).growth();
     return found.kind() == Kind.STORAGE && growth.possible()
         ? cause.changing(growth.from() + " GiB", growth.to() + " GiB")

@@ -6,11 +6,11 @@ import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.aws.diagnosis.TargetGroup.Found;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
-import dev.tasuki.catalogue.aws.AwsFinding;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer.Input;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer.Kind;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer.Output;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
@@ -89,13 +89,13 @@ public record DiagnoseLoadBalancerHandler(AwsCalls aws, InstantSource clock)
     Text counted = traffic.map(BalancerTraffic::summary).orElse(Text.EMPTY);
     parts.addAll(List.of(pods, counted));
     String name = balancer.text("loadBalancerName");
-    AwsFinding details =
-        AwsFinding.of(
+    FindingDetails details =
+        FindingDetails.of(
             traffic.map(one -> one.harm(name, input.normal())).orElse(Text.EMPTY),
             found.stream()
                 .map(
                     one ->
-                        AwsFinding.Cause.of(
+                        FindingDetails.Cause.of(
                             one.group().map(TargetGroup::name).orElse(name),
                             one.seen(),
                             List.of(counted, pods),

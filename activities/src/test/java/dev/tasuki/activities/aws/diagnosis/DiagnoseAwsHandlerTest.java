@@ -6,10 +6,10 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.tasuki.activities.aws.QueuedAws;
 import dev.tasuki.activities.dispatch.Calls;
 import dev.tasuki.activities.dispatch.RecordingAttempt;
-import dev.tasuki.catalogue.aws.AwsFinding;
 import dev.tasuki.catalogue.aws.DiagnoseAws;
 import dev.tasuki.catalogue.kubernetes.diagnosis.AwsResource;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.catalogue.kubernetes.diagnosis.FindingDetails;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -80,7 +80,7 @@ class DiagnoseAwsHandlerTest {
                   .containsExactly("An error of Deployment/api points at orders: \"refused\".");
             });
     assertThat(found.details().changes())
-        .extracting(AwsFinding.Change::field)
+        .extracting(FindingDetails.Change::field)
         .containsExactly("ModifyDBInstance", "RebootDBInstance");
     assertThat(found.details().leads())
         .singleElement()

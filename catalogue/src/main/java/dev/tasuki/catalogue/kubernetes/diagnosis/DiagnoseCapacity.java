@@ -63,7 +63,11 @@ public final class DiagnoseCapacity {
       @Describe(
               value = "What would fix the first cause.",
               example = "{ action: raise-pool-limit, name: general }")
-          Remedy fix) {
+          Remedy fix,
+      @Describe(
+              value = "The same finding in parts, which the run keeps and shows as a card.",
+              example = "{ causes: [ { object: NodePool/general } ] }")
+          FindingDetails details) {
     public Output {
       causes = List.copyOf(causes);
     }

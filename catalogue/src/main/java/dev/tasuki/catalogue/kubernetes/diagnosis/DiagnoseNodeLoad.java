@@ -69,7 +69,11 @@ public final class DiagnoseNodeLoad {
                   "The Deployment that causes the load, if another node has room for it; otherwise empty.",
               example = "api")
           @Bounds(max = "253")
-          String deployment) {}
+          String deployment,
+      @Describe(
+              value = "The same finding in parts, which the run keeps and shows as a card.",
+              example = "{ causes: [ { object: Node/n1 } ] }")
+          FindingDetails details) {}
 
   /** The kinds of cause. */
   public enum Kind {

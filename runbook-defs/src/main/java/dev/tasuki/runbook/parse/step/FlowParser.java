@@ -62,9 +62,7 @@ public final class FlowParser {
         reader.require("outcome").flatMap(v -> reader.word("outcome", Keywords.OUTCOMES));
     Optional<FinishFinding> finding = finding(reader);
     Optional<String> message =
-        finding.orElse(null) instanceof FinishFinding.OfDiagnoses
-            ? reader.text("message")
-            : reader.requireText("message");
+        finding.isPresent() ? reader.text("message") : reader.requireText("message");
     Optional<Scalar> next = reader.scalar("next");
     SortedMap<String, Object> with = ValueParser.inputs(reader);
     Optional<Template> verified = reader.text("verified").map(Template::new);
@@ -118,6 +116,7 @@ public final class FlowParser {
   private static FinishFinding stated(MappingReader reader) {
     FinishFinding stated =
         new FinishFinding.Stated(
+            "en",
             new Template(reader.requireText("object").orElse("")),
             reader.text("harm").map(Template::new),
             new Template(reader.requireText("cause").orElse("")),

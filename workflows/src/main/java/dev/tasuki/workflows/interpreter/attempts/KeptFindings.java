@@ -5,6 +5,8 @@ import dev.tasuki.catalogue.aws.DiagnoseAws;
 import dev.tasuki.catalogue.aws.DiagnoseDatabase;
 import dev.tasuki.catalogue.aws.DiagnoseLoadBalancer;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseCapacity;
+import dev.tasuki.catalogue.kubernetes.diagnosis.DiagnoseNodeLoad;
 import dev.tasuki.catalogue.kubernetes.diagnosis.MeasureRecovery;
 import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
@@ -26,11 +28,13 @@ final class KeptFindings {
   private static final FindingText NOTHING = new FindingText("", "");
   private static final int LONGEST_VALUE = 200;
   private static final int MOST_CHANGES = 8;
-  private static final List<String> OF_AWS =
+  private static final List<String> WITH_DETAILS =
       List.of(
           DiagnoseAws.CONTRACT.name(),
           DiagnoseDatabase.CONTRACT.name(),
-          DiagnoseLoadBalancer.CONTRACT.name());
+          DiagnoseLoadBalancer.CONTRACT.name(),
+          DiagnoseCapacity.CONTRACT.name(),
+          DiagnoseNodeLoad.CONTRACT.name());
 
   private KeptFindings() {}
 
@@ -57,9 +61,11 @@ final class KeptFindings {
     if (changed) {
       return kept;
     }
-    if (OF_AWS.contains(action)) {
-      RunFinding ofAws = ofAws(action, tree(output), now);
-      return Optional.of(kept.map(earlier -> earlier.and(ofAws)).orElse(ofAws));
+    if (WITH_DETAILS.contains(action)) {
+      RunFinding found = ofDetails(action, tree(output), now);
+      return Optional.of(
+          kept.map(earlier -> repeats(found, earlier) ? earlier : earlier.and(found))
+              .orElse(found));
     }
     if (!action.equals(Diagnose.CONTRACT.name())) {
       return kept;
@@ -67,6 +73,19 @@ final class KeptFindings {
     RunFinding found = ofCluster(tree(output), now);
     return kept.filter(earlier -> !earlier.causes().isEmpty() || found.causes().isEmpty())
         .or(() -> Optional.of(found));
+  }
+
+  /** A guard diagnoses the same object again, and its figures have moved on by then. */
+  private static boolean repeats(RunFinding found, RunFinding earlier) {
+    return !found.causes().isEmpty()
+        && found.causes().stream()
+            .allMatch(
+                cause ->
+                    earlier.causes().stream()
+                        .anyMatch(
+                            it ->
+                                it.kind().equals(cause.kind())
+                                    && it.object().equals(cause.object())));
   }
 
   private static RunFinding ofCluster(JsonNode answer, Instant now) {
@@ -92,14 +111,14 @@ final class KeptFindings {
   }
 
   /** An earlier release has answered with the paragraph alone, which is then kept as a lead. */
-  private static RunFinding ofAws(String action, JsonNode answer, Instant now) {
+  private static RunFinding ofDetails(String action, JsonNode answer, Instant now) {
     JsonNode details = answer.path("details");
     List<FindingText> said = List.of(text(answer.path("finding")));
     return new RunFinding(
         now,
         said,
         Optional.of(text(details.path("harm"))).filter(harm -> !harm.equals(NOTHING)),
-        each(details, "causes").map(cause -> awsCause(action, cause)).toList(),
+        each(details, "causes").map(cause -> detailedCause(action, cause)).toList(),
         List.of(),
         each(details, "changes").limit(MOST_CHANGES).map(KeptFindings::change).toList(),
         List.of(),
@@ -122,10 +141,10 @@ final class KeptFindings {
         Optional.empty());
   }
 
-  private static RunFinding.FoundFault awsCause(String action, JsonNode cause) {
+  private static RunFinding.FoundFault detailedCause(String action, JsonNode cause) {
     return new RunFinding.FoundFault(
         action,
-        "",
+        cause.path("namespace").asText(),
         cause.path("object").asText(),
         "",
         "",

@@ -6,6 +6,7 @@ import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.runs.finding.FindingText;
 import dev.tasuki.runs.finding.RunFinding;
+import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -14,11 +15,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Ends a run with the finding that its {@code finish} names. */
 final class FinishFindings {
-  private static final int LONGEST_LINE = 400;
+  private static final int LONGEST_RESULT = 1000;
+  private static final int SHORTEST_PARAGRAPH = 300;
+  private static final int LONGEST_LINE = 600;
   private static final int LONGEST_VALUE = 200;
   private static final int MOST_EVIDENCE = 8;
 
@@ -44,17 +46,40 @@ final class FinishFindings {
           run.memory.finding = Optional.of(run.memory.finding.map(found::and).orElse(found));
           run.memory.remark = Optional.of(Text.EMPTY);
         }
-        yield Text.literal(message);
+        yield Text.literal(message.isEmpty() ? paragraph(stated, run.scope.of(node)) : message);
       }
     };
   }
 
+  /** The remark may name the place to edit, so it is the paragraphs that are cut for room. */
   private String afterParagraphs(String message, Locale language) {
-    Stream<String> paragraphs =
-        run.memory.finding.stream().flatMap(it -> it.texts().stream()).map(it -> it.in(language));
-    return Stream.concat(paragraphs, Stream.of(message.strip()))
+    String space = space(language);
+    String remark = message.strip();
+    String paragraphs = paragraphs(language);
+    if (paragraphs.isEmpty() || remark.isEmpty()) {
+      return paragraphs + remark;
+    }
+    int room = Math.max(SHORTEST_PARAGRAPH, LONGEST_RESULT - space.length() - remark.length());
+    return ShortText.of(paragraphs, room) + space + remark;
+  }
+
+  /** The stated sentences, and then those of the run's diagnoses. */
+  private String paragraph(FinishFinding.Stated stated, Bindings bindings) {
+    String own = text(stated.paragraph(), bindings, LONGEST_RESULT).replaceAll(" +", " ");
+
+    return (own + " " + paragraphs(Locale.of(stated.language()))).strip().replace("。 ", "。");
+  }
+
+  private String paragraphs(Locale language) {
+    return run.memory.finding.stream()
+        .flatMap(it -> it.texts().stream())
+        .map(it -> it.in(language))
         .filter(it -> !it.isEmpty())
-        .collect(Collectors.joining(language.equals(Locale.JAPANESE) ? "" : " "));
+        .collect(Collectors.joining(space(language)));
+  }
+
+  private static String space(Locale language) {
+    return language.equals(Locale.JAPANESE) ? "" : " ";
   }
 
   private RunFinding stated(FinishFinding.Stated stated, Bindings bindings) {

@@ -1,17 +1,16 @@
-package dev.tasuki.catalogue.aws;
+package dev.tasuki.catalogue.kubernetes.diagnosis;
 
 import dev.tasuki.catalogue.Bounds;
 import dev.tasuki.catalogue.Describe;
 import dev.tasuki.catalogue.TypeName;
-import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
 import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 
-/** What a diagnosis of AWS has found, in parts. */
-@TypeName("aws.Finding")
-public record AwsFinding(
+/** What a diagnosis of AWS, or of the cluster's capacity, has found, in parts. */
+@TypeName("FindingDetails")
+public record FindingDetails(
     @Describe(
             value = "What users suffer; empty if nothing was measured.",
             example = "{ en: 240 requests failed with 5xx. }")
@@ -33,7 +32,7 @@ public record AwsFinding(
             example = "[ { en: CloudTrail gave no answer. } ]")
         @Bounds(max = "6")
         List<Bilingual> unchecked) {
-  public AwsFinding {
+  public FindingDetails {
     causes = causes.stream().limit(3).toList();
     changes = changes.stream().limit(5).toList();
     leads = leads.stream().limit(4).toList();
@@ -41,9 +40,9 @@ public record AwsFinding(
   }
 
   /** Empty texts are left out of the lists. */
-  public static AwsFinding of(
+  public static FindingDetails of(
       Text harm, List<Cause> causes, List<Change> changes, List<Text> leads, List<Text> unchecked) {
-    return new AwsFinding(Bilingual.of(harm), causes, changes, lines(leads), lines(unchecked));
+    return new FindingDetails(Bilingual.of(harm), causes, changes, lines(leads), lines(unchecked));
   }
 
   private static List<Bilingual> lines(List<Text> texts) {
@@ -51,9 +50,12 @@ public record AwsFinding(
   }
 
   /** One cause. */
-  @TypeName("aws.Finding.Cause")
+  @TypeName("FindingDetails.Cause")
   public record Cause(
-      @Describe(value = "The resource at fault.", example = "orders") @Bounds(max = "255")
+      @Describe(value = "The namespace of the object; empty for none.", example = "shop")
+          @Bounds(max = "63")
+          String namespace,
+      @Describe(value = "The resource or object at fault.", example = "orders") @Bounds(max = "255")
           String object,
       @Describe(
               value = "One sentence.",
@@ -78,6 +80,7 @@ public record AwsFinding(
 
     public static Cause of(String object, Text summary, List<Text> evidence, Text advice) {
       return new Cause(
+          "",
           ShortText.of(object, 255),
           Bilingual.of(summary),
           lines(evidence),
@@ -87,12 +90,16 @@ public record AwsFinding(
     }
 
     public Cause changing(String from, String to) {
-      return new Cause(object, summary, evidence, advice, from, to);
+      return new Cause(namespace, object, summary, evidence, advice, from, to);
+    }
+
+    public Cause within(String its) {
+      return new Cause(its, object, summary, evidence, advice, before, after);
     }
   }
 
   /** A call that has changed a resource. */
-  @TypeName("aws.Finding.Change")
+  @TypeName("FindingDetails.Change")
   public record Change(
       @Describe(value = "When it was made.", example = "2026-11-22T08:00:00Z") Instant at,
       @Describe(value = "The resource.", example = "orders") @Bounds(max = "255") String object,
