@@ -6,7 +6,7 @@
 !{var words = visit.words();}
 @template.parts.layout(visit = visit, title = words.text("nav.incidents"), section = "incidents", every = page.all() ? 0 : 15, body = @`
   <header class="top">
-    <div class="grow"><h1>${words.text("nav.incidents")}</h1></div>
+    <div class="grow whole"><h1>${words.text("nav.incidents")}</h1></div>
     <a class="button" href="/console/incidents/metrics.pdf">@template.parts.icon(name = "download")${words.text("incidents.metrics")}</a>
     @template.parts.actions(visit = visit, forms = page.actions())
   </header>

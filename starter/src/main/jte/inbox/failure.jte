@@ -27,4 +27,5 @@
     @endfor
     <a class="button" href="${PagePaths.run(run.id())}">${words.text(run.mode().equals("execute") ? "failure.run" : "failure.finding")}</a>
   </div>
+  @if(!failure.fixes().isEmpty())<p class="muted">${words.text("failure.fix.next")}</p>@endif
 </article>

@@ -57,15 +57,21 @@ public record StepView(
         : detailText;
   }
 
-  /** These steps without the inside of each block that has not begun or was skipped. */
+  /**
+   * These steps without the inside of what was skipped and of a block that has not begun, and
+   * without the untitled endings that were not taken.
+   */
   public static List<StepView> folded(List<StepView> steps) {
     List<StepView> shown = new ArrayList<>();
     int deepest = Integer.MAX_VALUE;
     for (StepView step : steps) {
       if (step.depth <= deepest) {
-        shown.add(step);
         boolean idle = step.state == StepState.PENDING || step.state == StepState.SKIPPED;
-        deepest = idle && step.kind.equals("block") ? step.depth : Integer.MAX_VALUE;
+        if (!idle || !step.kind.equals("finish") || StepHeading.isTitled(step)) {
+          shown.add(step);
+        }
+        boolean closed = step.state == StepState.SKIPPED || (idle && step.kind.equals("block"));
+        deepest = closed ? step.depth : Integer.MAX_VALUE;
       }
     }
     return shown;

@@ -151,7 +151,7 @@ class FinishedDiagnosisTest {
       Route      Service/api → Deployment/api
       Advice     A fix would roll back.
                  4 → 3
-      Not read   events
+      Unchecked  events
       Inspect    kubectl describe Deployment/api -n shop
                  kubectl logs api-1 -c app -n shop
       Changed    nothing

@@ -39,4 +39,17 @@ final class StepViewTest {
         .extracting(StepView::path)
         .containsExactly("a", "b", "ba", "c", "ca");
   }
+
+  @Test
+  void whatASkippedGroupHoldsAndEndingsThatWereNotTakenAreLeftOut() {
+    List<StepView> steps =
+        List.of(
+            step("a", "steps", StepState.SKIPPED),
+            step("aa", "action", StepState.PENDING),
+            step("b", "finish", StepState.SKIPPED),
+            step("c", "finish", StepState.DONE),
+            step("d", "finish", StepState.PENDING));
+
+    assertThat(StepView.folded(steps)).extracting(StepView::path).containsExactly("a", "c");
+  }
 }
