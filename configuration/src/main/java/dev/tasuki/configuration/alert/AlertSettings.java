@@ -30,7 +30,8 @@ public record AlertSettings(
     SortedMap<String, String> mapping,
     Optional<Duration> window,
     int criticalReserve,
-    Optional<Heartbeat> heartbeat) {
+    Optional<Heartbeat> heartbeat,
+    Optional<Poll> poll) {
   /** What an integration's {@code source} can be. The starter has a class for each. */
   public static final List<String> SOURCES =
       List.of(
@@ -61,6 +62,7 @@ public record AlertSettings(
           new TreeMap<>(),
           Optional.empty(),
           0,
+          Optional.empty(),
           Optional.empty());
 
   public AlertSettings {
@@ -90,4 +92,13 @@ public record AlertSettings(
    * @param starter base URL at which they reach the starter; absent for {@code links.starter}
    */
   public record SqsQueue(String url, String account, Optional<String> starter) {}
+
+  /**
+   * An Alertmanager that workers read through the API server of a cluster.
+   *
+   * @param service as {@code NAMESPACE/NAME:PORT}, with any route prefix; absent to look for one
+   * @param starter base URL at which workers reach the starter; absent for {@code links.starter}
+   */
+  public record Poll(
+      String cluster, Optional<String> service, Duration every, Optional<String> starter) {}
 }

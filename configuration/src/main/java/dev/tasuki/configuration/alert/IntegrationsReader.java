@@ -26,6 +26,11 @@ public final class IntegrationsReader {
       ValueForm.matching(
           "arn:aws(?:-cn|-us-gov)?:sns:[a-z]{2}(?:-[a-z]+)+-\\d:\\d{12}:[-\\w]{1,256}(?:\\.fifo)?",
           "ARN of an SNS topic", "write an ARN such as arn:aws:sns:eu-west-1:123456789012:alarms");
+  private static final ValueForm<String> SERVICE =
+      ValueForm.matching(
+          "[-a-z0-9]+/[-a-z0-9]+:[0-9]{1,5}(/[-\\w]+)*",
+          "Service with its port",
+          "write one such as monitoring/alertmanager:9093");
   private static final List<String> CARRIERS = List.of("sns", "sqs");
   private static final List<String> MAPPED =
       List.of(
@@ -89,7 +94,23 @@ public final class IntegrationsReader {
             : new TreeMap<>(),
         reader.equals("generic") || reader.equals("falco") ? window(in) : Optional.empty(),
         in.yaml().whole("critical-reserve", 0, 100).orElse(0L).intValue(),
-        in.optional("heartbeat", IntegrationsReader::heartbeat));
+        in.optional("heartbeat", IntegrationsReader::heartbeat),
+        source.equals("alertmanager") ? poll(in) : Optional.empty());
+  }
+
+  private static Optional<AlertSettings.Poll> poll(Binder in) {
+    if (in.has("poll")) {
+      in.yaml().require("tokens");
+    }
+    return in.optional(
+        "poll",
+        poll ->
+            new AlertSettings.Poll(
+                poll.required("cluster", Kind.CLUSTER).orElse(""),
+                poll.value("service", SERVICE),
+                StormsReader.duration(poll, "every", Duration.ofSeconds(1))
+                    .orElse(Duration.ofSeconds(15)),
+                poll.value("starter", ValueForms::baseUrl)));
   }
 
   private static AlertSettings.Heartbeat heartbeat(Binder in) {

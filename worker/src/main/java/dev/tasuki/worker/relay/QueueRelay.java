@@ -1,6 +1,5 @@
-package dev.tasuki.worker;
+package dev.tasuki.worker.relay;
 
-import com.google.common.base.Suppliers;
 import dev.tasuki.activities.aws.AlertQueue;
 import dev.tasuki.activities.aws.AlertQueue.QueuedMessage;
 import dev.tasuki.activities.aws.ConfiguredAccounts;
@@ -9,25 +8,15 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.alert.AlertSettings.SqsQueue;
-import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.values.problem.CauseText;
 import io.micronaut.context.annotation.Context;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,13 +28,13 @@ import org.slf4j.LoggerFactory;
 @Context
 final class QueueRelay {
   private static final Logger LOG = LoggerFactory.getLogger(QueueRelay.class);
-  private static final Duration POST = Duration.ofSeconds(20);
+
   private static final int PAUSE_SECONDS = 10;
 
-  private final Supplier<HttpClient> http;
+  private final AlertPosts posts;
   private final ScheduledExecutorService readers;
   private final TasukiConfiguration configuration;
-  private final Secrets secrets;
+
   private final ConfiguredAccounts accounts;
   private final SdkCalls calls;
 
@@ -55,10 +44,10 @@ final class QueueRelay {
       ConfiguredAccounts accounts,
       SdkCalls calls) {
     this.configuration = configuration;
-    this.secrets = secrets;
+
     this.accounts = accounts;
     this.calls = calls;
-    this.http = Suppliers.memoize(() -> Outbound.of(configuration, secrets).http(POST));
+    this.posts = new AlertPosts(configuration, secrets);
     this.readers =
         Executors.newScheduledThreadPool(
             configuration.alerts().size(), Thread.ofVirtual().factory());
@@ -95,25 +84,20 @@ final class QueueRelay {
 
   /** Reads until SQS or the starter fails. */
   private void read(Integration integration, AlertQueue queue) {
-    URI starter =
-        URI.create(
-            queue.queue().starter().orElse(configuration.links().starter()).replaceFirst("/$", "")
-                + "/alerts/"
-                + integration.name());
     try {
       boolean failed = false;
       while (!failed && !readers.isShutdown()) {
-        String token = secrets.find(integration.tokens().getFirst()).strip();
+
         var answers =
             queue.receive().stream()
                 .gather(
                     Gatherers.mapConcurrent(
-                        10, message -> Map.entry(message, post(starter, token, message))))
+                        10, message -> Map.entry(message, post(integration, queue, message))))
                 .toList();
         int left =
             queue.delete(
                 answers.stream()
-                    .filter(answer -> answer.getValue() == 202)
+                    .filter(answer -> answer.getValue() == AlertPosts.ACCEPTED)
                     .map(Map.Entry::getKey)
                     .toList());
         if (left > 0) {
@@ -123,8 +107,7 @@ final class QueueRelay {
               integration.name());
         }
         // A message that cannot be read must not slow down the others.
-        failed =
-            !answers.stream().map(Map.Entry::getValue).allMatch(Set.of(202, 400, 413)::contains);
+        failed = !answers.stream().map(Map.Entry::getValue).allMatch(AlertPosts::isFinal);
       }
     } catch (RuntimeException e) {
       if (!readers.isShutdown()) {
@@ -137,38 +120,12 @@ final class QueueRelay {
     }
   }
 
-  /** The status of the answer; 0 for none. */
-  private int post(URI starter, String token, QueuedMessage message) {
-    try {
-      int status =
-          http.get()
-              .sendAsync(
-                  HttpRequest.newBuilder(starter)
-                      .timeout(POST)
-                      .header("Authorization", "Bearer " + token)
-                      .header("Content-Type", "application/json")
-                      .POST(HttpRequest.BodyPublishers.ofString(message.body()))
-                      .build(),
-                  HttpResponse.BodyHandlers.discarding())
-              .join()
-              .statusCode();
-      if (status != 202) {
-        LOG.warn(
-            "message {} stays in its queue: {} answers {}; tasuki alerts says why",
-            message.id(),
-            starter,
-            status);
-      }
-      return status;
-    } catch (CompletionException | IllegalArgumentException e) {
-      // Only the kind: the complaint about a header would quote the token.
-      LOG.warn(
-          "message {} stays in its queue: {} was not reached ({})",
-          message.id(),
-          starter,
-          CauseText.of(e));
-      return 0;
-    }
+  private int post(Integration integration, AlertQueue queue, QueuedMessage message) {
+    return posts.post(
+        integration,
+        queue.queue().starter(),
+        message.body(),
+        "message " + message.id() + " stays in its queue");
   }
 
   @PreDestroy
