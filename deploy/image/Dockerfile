@@ -1,4 +1,5 @@
 # An image of a release, for any engine that reads Dockerfiles. In the unpacked archive:
+#   tools/temporal/fetch lib    # only for the chart's trial, which runs Temporal itself
 #   docker build --file deploy/image/Dockerfile --tag registry.example.com/ops/tasuki:VERSION .
 
 # Any image with a Java 25 runtime; it needs no shell. TOOLS has one, and is used while building only.

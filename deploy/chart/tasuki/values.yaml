@@ -1,4 +1,4 @@
-# What a release needs at least stands in examples/small.yaml, what production wants in examples/production.yaml.
+# With no value but the image, this is the trial. With your own Temporal, begin with examples/small.yaml or examples/production.yaml.
 # No secret stands here: passwords, tokens and keys are in Secrets that exist already, and are named below by "secrets".
 
 image:
@@ -11,6 +11,14 @@ image:
 # tasuki.yml, as docs/reference/configuration.md describes it. The chart itself adds "runbooks", "evidence.folder", and where processes listen.
 # The web console is off until it has "console" (docs/operate/console.md).
 config: {}
+
+trial:                          # one pod with its own Temporal, while "config" has neither "temporal" nor "keys"
+  cluster: here                 # this cluster's name; if your alerts have the label "cluster", its value
+  user: admin                   # the first member
+  allow: []                     # shipped runbooks that may make changes after an approval, such as [workload-diagnose]
+  resources:
+    requests: { cpu: 100m, memory: 768Mi }
+    limits: { memory: 1536Mi }
 
 runbooks:                       # your own; the shipped ones come with the image
   configMap: ""                 # an existing ConfigMap, each key a file of the language

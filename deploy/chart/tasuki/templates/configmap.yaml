@@ -1,3 +1,4 @@
+{{- if not (include "tasuki.trial" .) }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -7,3 +8,4 @@ metadata:
 data:
   tasuki.yml: |
     {{- include "tasuki.config" . | nindent 4 }}
+{{- end }}

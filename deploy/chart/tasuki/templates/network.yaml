@@ -1,6 +1,7 @@
+{{- if not (include "tasuki.trial" .) }}
 {{- $name := include "tasuki.name" . -}}
 {{- with .Values.networkPolicy -}}
-{{- if .enabled -}}
+{{- if .enabled }}
 # Of all pods. Policies add up.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -80,3 +81,4 @@ spec:
       {{- end }}
 {{- end -}}
 {{- end -}}
+{{- end }}

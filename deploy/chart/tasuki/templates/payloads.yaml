@@ -1,3 +1,4 @@
+{{- if not (include "tasuki.trial" .) }}
 {{- if and (include "tasuki.payloadVolume" .) (not .Values.payloads.claim) }}
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -15,4 +16,5 @@ spec:
   {{- end }}
   resources:
     requests: { storage: {{ .Values.payloads.size }} }
+{{- end }}
 {{- end }}

@@ -1,4 +1,5 @@
-{{- $name := printf "%s-starter" (include "tasuki.name" .) -}}
+{{- if not (include "tasuki.trial" .) }}
+{{- $name := printf "%s-starter" (include "tasuki.name" .) }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -82,5 +83,6 @@ spec:
           - path: /
             pathType: Prefix
             backend: { service: { name: {{ $name }}, port: { name: http } } }
+{{- end }}
 {{- end }}
 {{- end }}

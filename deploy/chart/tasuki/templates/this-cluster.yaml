@@ -1,3 +1,4 @@
+{{- if not (include "tasuki.trial" .) }}
 {{- /* Who reads is a worker's own account; who changes is another one, whose token the worker finds in a file. */ -}}
 {{- $name := include "tasuki.name" . -}}
 {{- $labels := include "tasuki.labels" (list . "this-cluster") -}}
@@ -59,6 +60,7 @@ subjects:
   {{- range (eq $kind "read" | ternary $readers (list (printf "%s-changes" $name))) }}
   - { kind: ServiceAccount, name: {{ . }}, namespace: {{ $.Release.Namespace }} }
   {{- end }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

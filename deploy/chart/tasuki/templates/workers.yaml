@@ -1,3 +1,4 @@
+{{- if not (include "tasuki.trial" .) }}
 {{- range $worker := .Values.workers }}
 {{- $component := printf "worker-%s" $worker.name }}
 {{- $name := printf "%s-%s" (include "tasuki.name" $) $component }}
@@ -43,4 +44,5 @@ spec:
   selector:
     matchLabels:
       {{- include "tasuki.selector" (list $ $component) | nindent 6 }}
+{{- end }}
 {{- end }}

@@ -96,6 +96,7 @@
         <include>kubernetes/build</include>
         <include>nodes/*</include>
         <include>postgresql/fetch</include>
+        <include>temporal/fetch</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>

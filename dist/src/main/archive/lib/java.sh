@@ -52,7 +52,7 @@ command_line() {
   class_path=$1 archive=$2 called=$3 command=${4:-} options=${JAVA_OPTS:-}
   shift 3
   case $command in
-  worker | starter | up) options="" ;; # the options are for what these start
+  worker | starter | server | up) options="" ;; # the options are for what these start
   audit) archive=${archive%.jsa}-audit.jsa ;; # it shares few classes with the commands on runbooks
   abort | answer | approve | deny | done | locks | open | pause | plan | resume | retry | runs | show | skip | start | undo)
     archive=${archive%.jsa}-client.jsa ;; # nor do those that only ask the starter

@@ -37,7 +37,7 @@
     <details class="more" id="outputs"><summary>${words.ofRuns("outputs")}</summary>@template.parts.values(words = words, values = run.outputs())</details>
   @endif
   <div class="links">
-    <a href="${page.temporalUi()}" rel="noreferrer">@template.parts.icon(name = "out")${words.text("run.temporal")}</a>
+    @if(!page.temporalUi().isEmpty())<a href="${page.temporalUi()}" rel="noreferrer">@template.parts.icon(name = "out")${words.text("run.temporal")}</a>@endif
     @if(page.evidence())@template.parts.evidence(visit = visit, of = PagePaths.run(run.id()))@endif
     <p class="code">${run.id()}</p>
   </div>

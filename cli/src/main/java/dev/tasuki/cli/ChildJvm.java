@@ -89,7 +89,7 @@ public final class ChildJvm {
     }
   }
 
-  private Installation installation() {
+  public Installation installation() {
     String property = System.getProperty("tasuki.home", "");
     String home = property.isEmpty() ? terminal.variable("TASUKI_HOME").orElse("") : property;
     if (home.isEmpty()) {

@@ -27,6 +27,9 @@ import dev.tasuki.cli.author.RunbooksCommand;
 import dev.tasuki.cli.author.TestCommand;
 import dev.tasuki.cli.incident.DrillGroup;
 import dev.tasuki.cli.incident.IncidentGroup;
+import dev.tasuki.cli.install.AllInOneCommand;
+import dev.tasuki.cli.install.AllowCommand;
+import dev.tasuki.cli.install.InitCommand;
 import dev.tasuki.cli.oncall.OnCallCommand;
 import dev.tasuki.cli.pause.BreakersCommand;
 import dev.tasuki.cli.pause.FreezesCommand;
@@ -104,6 +107,9 @@ public enum HelpSection {
       OperationsCommand.class,
       BundleCommand.class),
   OPERATOR(
+      InitCommand.class,
+      AllInOneCommand.class,
+      AllowCommand.class,
       DemoCommand.class,
       UpCommand.class,
       WorkerCommand.class,

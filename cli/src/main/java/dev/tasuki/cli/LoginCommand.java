@@ -26,7 +26,7 @@ final class LoginCommand extends ServerCommand {
 
   @Override
   public ExitCode execute() throws IOException, InterruptedException {
-    Path file = (credentials != null ? credentials : defaultFile()).toAbsolutePath();
+    Path file = (credentials != null ? credentials : terminal().credentialsFile()).toAbsolutePath();
     if (Files.exists(file) && !Files.readString(file).startsWith(SessionAnswer.PREFIX)) {
       throw new CliException(ExitCode.NO, text("login.taken", file));
     }

@@ -3,6 +3,7 @@ package dev.tasuki.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -15,6 +16,14 @@ public final class SecretFile {
   public static void write(Path file, String text) throws IOException {
     Files.createFile(file, permissions(file, "rw-------"));
     Files.writeString(file, text, StandardOpenOption.TRUNCATE_EXISTING);
+  }
+
+  /** Writes a file beside it, and renames that into its place. */
+  public static void replace(Path file, String text) throws IOException {
+    Path copy = file.resolveSibling(file.getFileName() + ".new");
+    Files.deleteIfExists(copy);
+    write(copy, text);
+    Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /** Makes a folder, and those above it where they are missing. */

@@ -119,24 +119,11 @@ public abstract class ServerCommand extends OutputCommand {
     if (variable.isPresent()) {
       return variable.get().strip();
     }
-    Path file = defaultFile();
+    Path file = terminal().credentialsFile();
     if (!Files.exists(file)) {
       throw wrongUsage("token.none", file);
     }
     return fromFile(file);
-  }
-
-  final Path defaultFile() {
-    Path config =
-        terminal()
-            .variable("XDG_CONFIG_HOME")
-            .map(Path::of)
-            .orElseGet(
-                () ->
-                    Path.of(
-                        terminal().variable("HOME").orElse(System.getProperty("user.home", "")),
-                        ".config"));
-    return config.resolve("tasuki").resolve("credentials");
   }
 
   private String fromFile(Path file) {

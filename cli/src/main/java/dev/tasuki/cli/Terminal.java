@@ -68,6 +68,15 @@ public record Terminal(
     err.flush();
   }
 
+  /** Where the user's token is, unless a command names another file. */
+  public Path credentialsFile() {
+    return variable("XDG_CONFIG_HOME")
+        .map(Path::of)
+        .orElseGet(
+            () -> Path.of(variable("HOME").orElse(System.getProperty("user.home", "")), ".config"))
+        .resolve("tasuki/credentials");
+  }
+
   /** The tasuki.yml that is named, else that of the environment, else the one here. */
   public Optional<Path> configurationFile(Optional<Path> named) {
     return named

@@ -55,6 +55,24 @@ public abstract class TerminalCommand implements Callable<Integer> {
 
   public abstract ExitCode execute() throws Exception;
 
+  /** Goes on only if the user agrees, or has agreed ahead with {@code --yes}. */
+  public final void confirm(boolean ahead, String question) {
+    if (ahead) {
+      return;
+    }
+    if (!terminal().interactive()) {
+      throw wrongUsage("confirm.needed");
+    }
+    if (!terminal()
+        .ask()
+        .apply(text(question) + " [y/N] ")
+        .orElse("")
+        .strip()
+        .matches("(?i)y|yes|ｙ|はい")) {
+      throw new CliException(ExitCode.NO, text("confirm.declined"));
+    }
+  }
+
   /** Ends the command, which was typed wrongly. */
   public final CliException wrongUsage(String key, Object... arguments) {
     return new CliException(ExitCode.WRONG_USAGE, text(key, arguments));

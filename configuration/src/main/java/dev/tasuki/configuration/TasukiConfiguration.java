@@ -120,8 +120,17 @@ public record TasukiConfiguration(
     return Collections.unmodifiableSortedMap(new TreeMap<>(map));
   }
 
-  /** Where Temporal is: {@code host:port} and namespace. */
-  public record Temporal(String address, String namespace, TemporalAccess access) {
+  /**
+   * Where Temporal is: {@code host:port} and namespace.
+   *
+   * @param database the file on which {@code tasuki server} runs Temporal itself
+   */
+  public record Temporal(
+      String address, String namespace, TemporalAccess access, Optional<Path> database) {
+    public Temporal(String address, String namespace, TemporalAccess access) {
+      this(address, namespace, access, Optional.empty());
+    }
+
     public Temporal(String address, String namespace) {
       this(address, namespace, TemporalAccess.OPEN);
     }

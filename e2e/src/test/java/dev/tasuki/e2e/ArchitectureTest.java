@@ -107,7 +107,11 @@ final class ArchitectureTest {
           "software.amazon..*(HttpClient|DefaultCredentialsProvider).(builder|create)",
               Set.of("AwsHttp"),
           "io.fabric8..*KubernetesClientBuilder.<init>", Set.of("ConfiguredClusters"),
-          "java.net.Socket.<init>", Set.of("GuardedSockets", "BoundedSockets"),
+          "java.net.Socket.<init>",
+              Set.of(
+                  "GuardedSockets",
+                  "BoundedSockets", /* asks only loopback ports */
+                  "AllInOneCommand"),
           "java.net.URL.open(Connection|Stream)|com.nimbusds..*DefaultResourceRetriever.<init>",
               Set.of());
 

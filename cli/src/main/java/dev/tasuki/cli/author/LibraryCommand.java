@@ -59,6 +59,10 @@ public abstract class LibraryCommand extends OutputCommand {
 
   /** The tasuki.yml that is meant; empty where there is none. */
   public final Optional<TasukiConfiguration> configuration() {
-    return terminal().configurationFile(Optional.ofNullable(config)).map(terminal()::configuration);
+    return configurationFile().map(terminal()::configuration);
+  }
+
+  public final Optional<Path> configurationFile() {
+    return terminal().configurationFile(Optional.ofNullable(config));
   }
 }

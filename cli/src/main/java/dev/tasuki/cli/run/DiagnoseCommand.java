@@ -2,8 +2,10 @@ package dev.tasuki.cli.run;
 
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.KubeContexts;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.OutputCommand;
+import dev.tasuki.configuration.installation.CommandName;
 import dev.tasuki.configuration.installation.DiagnoseRequest;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.runs.terminal.TerminalText;
@@ -48,7 +50,13 @@ public final class DiagnoseCommand extends OutputCommand {
       paramLabel = "NAMESPACE[/KIND/NAME]",
       descriptionKey = "target",
       description = "What fails, such as shop or shop/deployment/api.")
-  Optional<String> target = Optional.empty();
+  Optional<String> typed = Optional.empty();
+
+  @Option(
+      names = {"-n", "--namespace"},
+      paramLabel = "NAME",
+      description = "The namespace. The target is then KIND/NAME, or left out.")
+  Optional<String> namespace = Optional.empty();
 
   @Option(
       names = "--context",
@@ -108,6 +116,7 @@ public final class DiagnoseCommand extends OutputCommand {
   }
 
   DiagnoseRequest request() {
+    Optional<String> target = withNamespace();
     if (all && (target.isPresent() || snapshot.isPresent())) {
       throw wrongUsage("diagnose.all");
     }
@@ -148,6 +157,32 @@ public final class DiagnoseCommand extends OutputCommand {
         labels());
   }
 
+  /** As a plugin of kubectl, it takes the context's namespace where none is named. */
+  private Optional<String> withNamespace() {
+    boolean namesOne = typed.filter(it -> !it.matches("[^/]+/[^/]+")).isPresent();
+    if (namespace.isPresent() && namesOne) {
+      throw wrongUsage("diagnose.two-namespaces", TerminalText.line(typed.orElseThrow()));
+    }
+    boolean ofContext =
+        CommandName.isKubectlPlugin()
+            && !all
+            && !namesOne
+            && (typed.isPresent() || snapshot.isEmpty());
+    return namespace
+        .or(() -> ofContext ? Optional.of(namespaceOfContext()) : Optional.empty())
+        .map(name -> name + typed.map(object -> "/" + object).orElse(""))
+        .or(() -> typed);
+  }
+
+  private String namespaceOfContext() {
+    KubeContexts contexts = KubeContexts.read(kubeconfig, this);
+    return context
+        .or(contexts::current)
+        .flatMap(contexts::find)
+        .map(KubeContexts.KubeContext::namespace)
+        .orElse("default");
+  }
+
   private SortedMap<String, String> labels() {
     SortedMap<String, String> byName = new TreeMap<>();
     for (String label : labels) {
@@ -160,9 +195,8 @@ public final class DiagnoseCommand extends OutputCommand {
   }
 
   /** By any of the names that kubectl takes. */
-  private String kind(String typed) {
-    return switch (typed
-        .toLowerCase(Locale.ROOT)
+  private String kind(String name) {
+    return switch (name.toLowerCase(Locale.ROOT)
         .replaceFirst("\\.(apps|batch|policy|networking\\.k8s\\.io)$", "")) {
       case "deployment", "deployments", "deploy" -> "Deployment";
       case "statefulset", "statefulsets", "sts" -> "StatefulSet";
@@ -173,7 +207,7 @@ public final class DiagnoseCommand extends OutputCommand {
       case "service", "services", "svc" -> "Service";
       case "ingress", "ingresses", "ing" -> "Ingress";
       case "poddisruptionbudget", "poddisruptionbudgets", "pdb" -> "PodDisruptionBudget";
-      default -> throw wrongUsage("diagnose.kind", TerminalText.line(typed));
+      default -> throw wrongUsage("diagnose.kind", TerminalText.line(name));
     };
   }
 }

@@ -23,11 +23,18 @@ final class DiagnoseCommandTest {
   @Test
   void aWrongTargetIsRefusedBeforeAnythingIsRead() {
     Map.of(
-            "diagnose", "name a namespace",
-            "diagnose --snapshot a.json --context prod", "name a namespace",
-            "diagnose deployment/api", "expected NAMESPACE or NAMESPACE/KIND/NAME",
-            "diagnose shop/pod/..", "expected NAMESPACE or NAMESPACE/KIND/NAME",
-            "diagnose shop/secret/db", "\"secret\" cannot be diagnosed")
+            "diagnose",
+            "name a namespace",
+            "diagnose --snapshot a.json --context prod",
+            "name a namespace",
+            "diagnose deployment/api",
+            "expected NAMESPACE or NAMESPACE/KIND/NAME",
+            "diagnose shop/pod/..",
+            "expected NAMESPACE or NAMESPACE/KIND/NAME",
+            "diagnose shop/deploy/api -n shop",
+            "with --namespace, the target is KIND/NAME",
+            "diagnose shop/secret/db",
+            "\"secret\" cannot be diagnosed")
         .forEach(
             (typed, message) -> {
               CommandRun run = CommandRun.of(Map.of(), typed.split(" ", -1));

@@ -8,11 +8,16 @@ import java.util.regex.Pattern;
  */
 public final class CommandName {
   private static final String WRITTEN = "./tasuki ";
+  private static final String PLUGIN = "kubectl-tasuki";
 
   /** What needs no quotes, in a shell or in JSON. */
   private static final Pattern PLAIN = Pattern.compile("[\\w./-]+");
 
   private CommandName() {}
+
+  public static boolean isKubectlPlugin() {
+    return PLUGIN.equals(System.getProperty("tasuki.command"));
+  }
 
   /** The text with commands that can be typed here. */
   public static String in(String text) {
@@ -20,6 +25,7 @@ public final class CommandName {
   }
 
   static String in(String text, String called) {
-    return text.replace(WRITTEN, (PLAIN.matcher(called).matches() ? called : "tasuki") + " ");
+    String typed = PLAIN.matcher(called).matches() ? called : "tasuki";
+    return text.replace(WRITTEN, (typed.equals(PLUGIN) ? typed.replace('-', ' ') : typed) + " ");
   }
 }

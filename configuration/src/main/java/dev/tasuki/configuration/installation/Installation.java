@@ -2,6 +2,7 @@ package dev.tasuki.configuration.installation;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,6 +43,9 @@ public final class Installation {
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} when the program is not there
    */
   public List<String> command(Program program, List<String> options) {
+    if (program != Program.DIAGNOSE) {
+      requireWhole();
+    }
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(options);
@@ -62,7 +66,26 @@ public final class Installation {
    * quicker the next time.
    */
   public List<String> archiving(Program program, Map<String, String> environment) {
+    if (program != Program.DIAGNOSE) {
+      requireWhole();
+    }
+    Path ahead = home.resolve("lib/diagnose.aot");
+    if (program == Program.DIAGNOSE && Files.exists(ahead)) {
+      return List.of("-XX:AOTCache=" + ahead);
+    }
     return ClassArchive.options(archive(program, environment), classPath(program.module()));
+  }
+
+  /**
+   * The small archive has its own Java, and of the programs only the diagnosis.
+   *
+   * @throws RunbookException with {@link RunbookError#TOOL_MISSING} in that archive
+   */
+  public void requireWhole() {
+    if (unpacked && Files.isDirectory(home.resolve("runtime"))) {
+      throw new RunbookException(
+          RunbookError.TOOL_MISSING, Text.of("installation.small", Release.VERSION));
+    }
   }
 
   /** Whether the program has left that archive since it was last built. */
@@ -76,6 +99,10 @@ public final class Installation {
             ? UserFolder.CACHE.in(environment).resolve("classes").resolve(Release.VERSION)
             : target(program.module()).resolve("cds");
     return folder.resolve(program.name().toLowerCase(Locale.ROOT) + ".jsa");
+  }
+
+  public Path home() {
+    return home;
   }
 
   /** The folder that the demo and other sandboxes have their own folders in. */

@@ -54,12 +54,22 @@ public final class TemporalReader {
   private Temporal read(Optional<String> address, Optional<String> profile) {
     Optional<ValueSource> apiKey = in.value("api-key", secret("api-key")).or(usual::apiKey);
     Place usualAddress = Place.ofFile(usual.placeOf("address"));
-    return new Temporal(
+    String where =
         address
             .or(() -> usual.text("address").map(text -> address(text, usualAddress, in)))
-            .orElse("localhost:7233"),
+            .orElse("localhost:7233");
+    Optional<Path> database = in.value("database", ValueForms::path);
+    if (database.isPresent() && !where.matches("(localhost|127\\.0\\.0\\.1):.*")) {
+      in.refuse(
+          "database",
+          "the embedded Temporal listens only on this machine, and not at %s".formatted(where),
+          "remove \"database\" to use that server, or write the address 127.0.0.1:7233");
+    }
+    return new Temporal(
+        where,
         in.yaml().text("namespace").or(() -> usual.text("namespace")).orElse("default"),
-        new TemporalAccess(tls(apiKey.isPresent()), apiKey, headers(), profile));
+        new TemporalAccess(tls(apiKey.isPresent()), apiKey, headers(), profile),
+        database);
   }
 
   /**

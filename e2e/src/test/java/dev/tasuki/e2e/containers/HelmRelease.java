@@ -87,12 +87,12 @@ final class HelmRelease {
     this.sandbox = sandbox;
     this.cluster = ContainerCluster.of(sandbox.kubernetes());
     this.folder = folder;
-    this.release = folder.resolve("tasuki-" + Release.VERSION);
+    this.release = unpack(folder);
   }
 
   /** Gives what Helm has printed. */
   String install() throws IOException {
-    pushImage();
+    pushImage(cluster, release, "tasuki:test");
     String node = sandbox.kubernetes().nodes().getFirst().at("/metadata/name").asText();
     for (String volume : List.of("first", "second")) {
       cluster.node(node).run("mkdir", "-p", "/mnt/state/volumes/" + volume).ofSuccess();
@@ -130,22 +130,27 @@ final class HelmRelease {
         "--values=" + file);
   }
 
-  private void pushImage() throws IOException {
-    Path home = NeedsContainers.HOME;
-    Path layout = folder.resolve("image");
+  /** Unpacks the release archive into the folder, and gives its place there. */
+  static Path unpack(Path folder) {
+    String name = "tasuki-" + Release.VERSION;
     run(
         "tar",
         "-C",
         folder,
         "-xf",
-        home.resolve("dist/target/" + release.getFileName() + ".tar.gz"));
+        NeedsContainers.HOME.resolve("dist/target/" + name + ".tar.gz"));
+    return folder.resolve(name);
+  }
+
+  static void pushImage(ContainerCluster cluster, Path release, String image) throws IOException {
+    Path layout = release.resolveSibling("image");
     run(
-        home.resolve("tools/buildah/image"),
+        NeedsContainers.HOME.resolve("tools/buildah/image"),
         NeedsContainers.TOOLS.fetchBuildah(),
         System.getProperty("java.home"),
         release,
         layout);
-    cluster.registry().push(layout, "tasuki:test");
+    cluster.registry().push(layout, image);
   }
 
   /** The sandbox's own configuration, as pods reach what it names. */

@@ -150,7 +150,7 @@ record MeteredShops(ContainerCluster cluster) {
         .path("data");
   }
 
-  private static String manifest(String name, String node) throws IOException {
+  static String manifest(String name, String node) throws IOException {
     return Files.readString(resource("/metered/" + name + ".yaml"))
         .replace("<lib64>", Files.exists(Path.of("/lib64")) ? "/lib64" : "/lib")
         .replace("<node>", node);

@@ -18,7 +18,7 @@ public enum ShownConfiguration {
   PROMETHEUS_LABELS("docs/operate/alertmanager.md", "yaml", "external_labels:"),
   DATADOG_PAYLOAD("docs/operate/alert-sources.md", "json", "$ALERT_ID"),
   MCP_CLIENT("docs/operate/agents.md", "json", "mcpServers"),
-  SERVICE_ACCOUNTS("docs/start/install.md", "sh", "kind: Secret"),
+  SERVICE_ACCOUNTS("docs/start/production.md", "sh", "kind: Secret"),
   JOURNAL_TABLE("docs/operate/journal.md", "sql", "tasuki_journal"),
   TEMPORAL_DYNAMIC_CONFIG("docs/operate/operations.md", "yaml", "MaxPollRPS"),
   PROBE_TABLE("docs/write/probes.md", "sql", "tasuki_probe"),

@@ -39,7 +39,7 @@ final class InstallIT {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final String CONFIGURATION = "/etc/tasuki/tasuki.yml";
 
-  private final MarkdownPage page = MarkdownPage.of("docs/start/install.md");
+  private final MarkdownPage page = MarkdownPage.of("docs/start/production.md");
   private final int starterPort = Ports.free();
   private final int starterManagement = Ports.free();
   private final int workerManagement = Ports.free();

@@ -212,6 +212,11 @@ public final class ToolsCache {
     return onPath("gitea").orElseGet(() -> fetchedByScript("gitea", "Gitea").resolve("gitea"));
   }
 
+  /** The Temporal that {@code tasuki server} runs. */
+  public Path fetchEmbeddedTemporal() {
+    return fetchedByScript("temporal", "Temporal").resolve("temporal");
+  }
+
   /** The folder of Keycloak's distribution. */
   public Path fetchKeycloak() {
     return fetchedByScript("keycloak", "Keycloak").resolve("keycloak");

@@ -154,4 +154,26 @@ class ChartIT {
     assertThat(said.code()).as(said.text()).isNotZero();
     assertThat(said.text()).contains(named);
   }
+
+  @Test
+  void withOnlyAnImageItIsATrialThatGetsRightsToChangeOnlyForAllowedRunbooks() throws Exception {
+    Path image =
+        Files.writeString(
+            folder.resolve("image.yaml"), "image: { repository: registry.example/tasuki }");
+    Path allow =
+        Files.writeString(folder.resolve("allow.yaml"), "trial: { allow: [release-rollback] }");
+    Path wrong = Files.writeString(folder.resolve("wrong.yaml"), "trial: { allow: [rollback] }");
+    HelmChart chart = new HelmChart(folder);
+
+    assertThat(chart.template("tasuki", List.of(image)).ofSuccess())
+        .containsOnlyOnce("kind: Deployment")
+        .contains("database: data/temporal.db")
+        .doesNotContain("- patch", "- delete", "- secrets", "tasuki-changes", "- execute");
+    assertThat(chart.template("tasuki", List.of(image, allow)).ofSuccess())
+        .contains("- patch", "tasuki-changes", "- execute");
+    assertThat(chart.template("tasuki", List.of(image, wrong)).text())
+        .contains("trial.allow names \"rollback\"");
+    assertThat(chart.template("tasuki", List.of(HelmChart.example("small"), allow)).ofSuccess())
+        .doesNotContain("trial", "temporal.db");
+  }
 }

@@ -118,7 +118,7 @@ final class RunPageRoutes {
         "run",
         new RunScreen(
             run,
-            page.links().temporal(),
+            configuration.temporal().database().isPresent() ? "" : page.links().temporal(),
             temporal.known(run.id()).incident(),
             run.questions().stream()
                 .map(

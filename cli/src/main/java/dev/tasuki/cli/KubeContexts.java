@@ -1,0 +1,71 @@
+package dev.tasuki.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.values.json.Json;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/** The contexts of the user's kubeconfig files, merged as kubectl merges them. */
+public record KubeContexts(List<Path> files, List<KubeContext> all, Optional<String> current) {
+  /** A context, and the file that defines it. */
+  public record KubeContext(String name, String namespace, Path file) {}
+
+  /** Of the file that is named, else those of {@code KUBECONFIG}, else {@code ~/.kube/config}. */
+  public static KubeContexts read(Optional<String> named, TerminalCommand command) {
+    Terminal terminal = command.terminal();
+    String home = terminal.variable("HOME").orElse(System.getProperty("user.home"));
+    List<Path> files =
+        named
+            .map(Stream::of)
+            .or(
+                () ->
+                    terminal
+                        .variable("KUBECONFIG")
+                        .map(list -> Stream.of(list.split(File.pathSeparator, -1))))
+            .orElseGet(() -> Stream.of(home + "/.kube/config"))
+            .filter(name -> !name.isEmpty())
+            .map(name -> Path.of(name).toAbsolutePath().normalize())
+            .toList();
+    Map<String, KubeContext> all = new LinkedHashMap<>();
+    List<String> current = new ArrayList<>();
+    for (Path file : files.stream().filter(Files::exists).toList()) {
+      JsonNode tree = tree(file, command);
+      current.add(tree.path("current-context").asText(""));
+      for (JsonNode one : tree.path("contexts")) {
+        String name = one.path("name").asText();
+        all.putIfAbsent(
+            name, new KubeContext(name, one.at("/context/namespace").asText("default"), file));
+      }
+    }
+    return new KubeContexts(
+        files,
+        List.copyOf(all.values()),
+        current.stream().filter(name -> !name.isEmpty()).findFirst());
+  }
+
+  public Optional<KubeContext> find(String name) {
+    return all.stream().filter(one -> one.name().equals(name)).findFirst();
+  }
+
+  private static JsonNode tree(Path file, TerminalCommand command) {
+    try (InputStream in = Files.newInputStream(file)) {
+      Object read = new Load(LoadSettings.builder().build()).loadFromInputStream(in);
+      return Json.mapper().valueToTree(Objects.requireNonNullElse(read, Map.of()));
+    } catch (IOException | YamlEngineException mayQuoteAToken) {
+      throw command.wrongUsage("kubeconfig.unreadable", file);
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package dev.tasuki.cli.install;
+
+import dev.tasuki.catalogue.Permission;
+import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.SecretFile;
+import dev.tasuki.cli.admin.PermissionsCommand;
+import dev.tasuki.cli.author.LibraryCommand;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Cluster;
+import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.runbook.library.Library;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "allow",
+    description = {
+      "Lets runbooks change a cluster, each time after an approval.",
+      "It shows the rights that they need, applies them with kubectl, and edits tasuki.yml."
+    })
+public final class AllowCommand extends LibraryCommand {
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "RUNBOOK",
+      description = "Ids of runbooks, such as workload-diagnose.")
+  List<String> runbooks = new ArrayList<>();
+
+  @Option(
+      names = "--cluster",
+      paramLabel = "NAME",
+      description = "A cluster of tasuki.yml. Default: its only one.")
+  Optional<String> cluster = Optional.empty();
+
+  @Option(names = "--yes", description = "Applies the rights without asking.")
+  boolean yes;
+
+  @Override
+  public ExitCode execute() throws IOException, InterruptedException {
+    Path file =
+        configurationFile()
+            .orElseThrow(() -> wrongUsage("server.no-settings"))
+            .toAbsolutePath()
+            .normalize();
+    TasukiConfiguration configuration = terminal().configuration(file);
+    Cluster target = target(configuration);
+    Path token = file.resolveSibling("secrets/" + target.name() + ".changes.token");
+    if (!(target.access().login() instanceof ClusterAccess.Login.Kubeconfig login)
+        || target.owner().isEmpty()
+        || target
+            .change()
+            .filter(change -> !change.tokenFile().equals(Optional.of(token)))
+            .isPresent()) {
+      throw wrongUsage("allow.own-identity", target.name());
+    }
+    Library library = library();
+    Map<String, List<Permission.Rbac>> rights = new TreeMap<>();
+    runbooks.forEach(id -> rights.put(id, ClusterRoles.of(known(library, id).calls()).change()));
+    String before = Files.readString(file);
+    String after = edited(before, configuration, target, file.resolveSibling("").relativize(token));
+
+    terminal()
+        .show(
+            text(
+                    "allow.plan",
+                    ChangeIdentity.NAMESPACE + "/" + ChangeIdentity.ACCOUNT,
+                    target.name())
+                + "\n");
+    rights.forEach(
+        (runbook, rules) -> {
+          terminal().print("\n  " + ChangeIdentity.roleOf(runbook) + "\n");
+          rules.forEach(
+              rule ->
+                  terminal()
+                      .print(
+                          "    "
+                              + PermissionsCommand.written(rule).replaceFirst("^kubernetes: ", "")
+                              + "\n"));
+        });
+    terminal().show("\n" + text("allow.policy", target.owner(), file) + "\n");
+    confirm(yes, "allow.confirm");
+
+    String secret = new ChangeIdentity(login, this).apply(rights);
+    SecretFile.folder(token.resolveSibling(""));
+    SecretFile.replace(token, secret);
+    if (!Files.readString(file).equals(before)) {
+      throw new CliException(ExitCode.NO, text("allow.edited-meanwhile", file));
+    }
+    new SettingsFile(file, terminal()).write(after);
+    terminal().show(text("allow.done", String.join(", ", rights.keySet())) + "\n");
+    return ExitCode.DONE;
+  }
+
+  private Cluster target(TasukiConfiguration configuration) {
+    List<Cluster> meant =
+        configuration.clusters().values().stream()
+            .filter(one -> cluster.map(one.name()::equals).orElse(true))
+            .toList();
+    if (meant.size() != 1) {
+      throw wrongUsage("allow.cluster", String.join(", ", configuration.clusters().keySet()));
+    }
+    return meant.getFirst();
+  }
+
+  private String edited(
+      String text, TasukiConfiguration configuration, Cluster target, Path token) {
+    List<String> fresh =
+        runbooks.stream()
+            .distinct()
+            .filter(
+                id ->
+                    configuration.policy().may().stream()
+                        .noneMatch(rule -> allows(rule, id, target)))
+            .toList();
+    try {
+      EditedYaml settings =
+          new EditedYaml(text)
+              .putIfAbsent(
+                  List.of("clusters", target.name(), "change"),
+                  Map.of("token-file", token.toString()));
+      return fresh.isEmpty()
+          ? settings.text()
+          : settings
+              .add(
+                  List.of("policy", "may"),
+                  Map.of(
+                      "verbs",
+                      List.of("execute"),
+                      "runbooks",
+                      fresh,
+                      "environments",
+                      List.of(target.environment()),
+                      "who",
+                      List.of(target.owner())))
+              .text();
+    } catch (EditedYaml.NotEditable e) {
+      throw new CliException(
+          ExitCode.NO, text("settings.not-editable", String.valueOf(e.getMessage())), e);
+    }
+  }
+
+  private static boolean allows(
+      TasukiConfiguration.Allowance rule, String runbook, Cluster target) {
+    return rule.verbs().contains("execute")
+        && rule.runbooks().contains(runbook)
+        && rule.environments().contains(target.environment())
+        && rule.who().contains(target.owner());
+  }
+}

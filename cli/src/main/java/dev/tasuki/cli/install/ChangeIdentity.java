@@ -1,0 +1,120 @@
+package dev.tasuki.cli.install;
+
+import dev.tasuki.catalogue.Permission;
+import dev.tasuki.catalogue.permission.ClusterRoles;
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.configuration.targets.ClusterAccess;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The service account that changes a cluster. Each runbook has a ClusterRole of its own, so that
+ * allowing one takes nothing from another.
+ */
+record ChangeIdentity(ClusterAccess.Login.Kubeconfig administrator, TerminalCommand command) {
+  static final String NAMESPACE = "tasuki";
+  static final String ACCOUNT = "tasuki-server";
+
+  static String roleOf(String runbook) {
+    return "tasuki-change-" + runbook;
+  }
+
+  /** Applies the account and its roles with kubectl, and gives the account's token. */
+  String apply(Map<String, List<Permission.Rbac>> rights) throws IOException, InterruptedException {
+    List<Object> objects = new ArrayList<>();
+    objects.add(object("Namespace", Map.of("name", NAMESPACE), Map.of()));
+    objects.add(
+        object(
+            "ServiceAccount",
+            Map.of("name", ACCOUNT, "namespace", NAMESPACE),
+            Map.of("automountServiceAccountToken", false)));
+    objects.add(
+        object(
+            "Secret",
+            Map.of(
+                "name",
+                ACCOUNT,
+                "namespace",
+                NAMESPACE,
+                "annotations",
+                Map.of("kubernetes.io/service-account.name", ACCOUNT)),
+            Map.of("type", "kubernetes.io/service-account-token")));
+    rights.forEach(
+        (runbook, rules) -> {
+          objects.add(ClusterRoles.manifest(roleOf(runbook), rules));
+          objects.add(
+              Map.of(
+                  "apiVersion",
+                  "rbac.authorization.k8s.io/v1",
+                  "kind",
+                  "ClusterRoleBinding",
+                  "metadata",
+                  Map.of("name", roleOf(runbook)),
+                  "roleRef",
+                  Map.of(
+                      "apiGroup",
+                      "rbac.authorization.k8s.io",
+                      "kind",
+                      "ClusterRole",
+                      "name",
+                      roleOf(runbook)),
+                  "subjects",
+                  List.of(
+                      Map.of("kind", "ServiceAccount", "name", ACCOUNT, "namespace", NAMESPACE))));
+        });
+    command
+        .terminal()
+        .print(
+            kubectl(
+                Json.write(Map.of("apiVersion", "v1", "kind", "List", "items", objects)),
+                "apply",
+                "--filename=-"));
+    var _ =
+        kubectl("", "wait", "secret/" + ACCOUNT, "--for=jsonpath={.data.token}", "--timeout=2m");
+    return new String(
+        Base64.getDecoder()
+            .decode(
+                kubectl("", "get", "secret/" + ACCOUNT, "--output=jsonpath={.data.token}").strip()),
+        StandardCharsets.UTF_8);
+  }
+
+  private static Map<String, Object> object(
+      String kind, Map<String, Object> metadata, Map<String, Object> more) {
+    Map<String, Object> object = new TreeMap<>(more);
+    object.putAll(Map.of("apiVersion", "v1", "kind", kind, "metadata", metadata));
+    return object;
+  }
+
+  /** What it prints. Its complaints go to the terminal. */
+  private String kubectl(String input, String... arguments)
+      throws IOException, InterruptedException {
+    Path program =
+        EmbeddedTemporal.onPath("kubectl", command.terminal())
+            .orElseThrow(
+                () -> new CliException(ExitCode.CANNOT_REACH, command.text("allow.no-kubectl")));
+    List<String> line = new ArrayList<>(List.of(program.toString(), "--namespace=" + NAMESPACE));
+    administrator.file().ifPresent(file -> line.add("--kubeconfig=" + file));
+    administrator.context().ifPresent(context -> line.add("--context=" + context));
+    line.addAll(List.of(arguments));
+    Process process =
+        new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    try (OutputStream in = process.getOutputStream()) {
+      in.write(input.getBytes(StandardCharsets.UTF_8));
+    }
+    String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new CliException(ExitCode.NO, command.text("allow.refused", arguments[0]));
+    }
+    return printed;
+  }
+}

@@ -1,0 +1,265 @@
+package dev.tasuki.cli.install;
+
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ConfiguredCommand;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.KubeContexts;
+import dev.tasuki.cli.SecretFile;
+import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.problem.CauseText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "init",
+    description = {
+      "Writes a tasuki.yml that watches one cluster, with all its keys and tokens.",
+      "Nothing can be changed in the cluster until you run tasuki allow."
+    })
+public final class InitCommand extends ConfiguredCommand {
+  private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
+
+  @Option(
+      names = "--context",
+      paramLabel = "NAME",
+      description = "The context of the kubeconfig. Default: its current one.")
+  Optional<String> context = Optional.empty();
+
+  @Option(
+      names = "--kubeconfig",
+      paramLabel = "FILE",
+      description = "Default: KUBECONFIG, then ~/.kube/config.")
+  Optional<String> kubeconfig = Optional.empty();
+
+  @Option(
+      names = "--cluster",
+      paramLabel = "NAME",
+      description =
+          "The cluster's name, as in the label cluster of its alerts. Default: from the context.")
+  Optional<String> cluster = Optional.empty();
+
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description = "Your name in Tasuki. Default: your login.")
+  Optional<String> user = Optional.empty();
+
+  @Option(
+      names = "--from",
+      paramLabel = "FILE",
+      description =
+          "Writes tasuki.yml anew from these settings, and adds keys and a token. The Helm chart uses it.")
+  Optional<Path> from = Optional.empty();
+
+  @Option(names = "--yes", description = "Asks nothing, and takes the defaults.")
+  boolean yes;
+
+  @Override
+  public ExitCode execute() {
+    Path file = found().orElseGet(() -> Path.of("tasuki.yml").toAbsolutePath());
+    if (Files.exists(file) && from.isEmpty()) {
+      var _ = terminal().configuration(file);
+      terminal().show(text("init.exists", file) + "\n");
+      return ExitCode.DONE;
+    }
+    FirstSecrets secrets =
+        new FirstSecrets(
+            file.resolveSibling("secrets"),
+            LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC));
+    try {
+      if (from.isPresent()) {
+        write(file, secrets, Files.readString(from.get()), member());
+      } else {
+        askAndWrite(file, secrets);
+      }
+    } catch (IOException e) {
+      throw new CliException(
+          ExitCode.NO,
+          text(
+              "init.failed",
+              String.valueOf(e.getMessage()),
+              Sentences.in(CauseText.ofFile(e), terminal().language())),
+          e);
+    } catch (EditedYaml.NotEditable e) {
+      throw new CliException(
+          ExitCode.NO, text("settings.not-editable", String.valueOf(e.getMessage())), e);
+    }
+    return ExitCode.DONE;
+  }
+
+  private void askAndWrite(Path file, FirstSecrets secrets) throws IOException {
+    KubeContexts.KubeContext chosen = context();
+    String name =
+        checked(
+            "--cluster",
+            cluster.orElseGet(
+                () ->
+                    asName(
+                        chosen
+                            .name()
+                            .replaceFirst(".*[/@]", "")
+                            .replaceFirst("\\.[-a-z0-9]+\\.eksctl\\.io$", ""),
+                        "cluster")));
+    String member = member();
+    terminal()
+        .show(
+            text(
+                    "init.plan",
+                    TerminalText.line(chosen.name()),
+                    name,
+                    member,
+                    file,
+                    secrets.folder(),
+                    file.resolveSibling("data"))
+                + "\n");
+    confirm(yes, "init.confirm");
+    Files.createDirectories(file.resolveSibling(""));
+    String settings = settings(chosen, name, member, secrets);
+    boolean isDefault = write(file, secrets, settings, member);
+    terminal()
+        .print(
+            "\n"
+                + text(
+                    "init.done",
+                    config == null ? "" : " --config " + file,
+                    isDefault ? "" : " --credentials " + secrets.token(member))
+                + "\n");
+  }
+
+  private String settings(
+      KubeContexts.KubeContext chosen, String name, String member, FirstSecrets secrets)
+      throws IOException {
+    return """
+      # %s
+      language: %s
+      zone: %s
+
+      # %s
+      temporal: { address: "127.0.0.1:7233", namespace: default, database: data/temporal.db }
+      console: { enabled: true }
+
+      clusters:
+        %s:
+          # %s
+          kubeconfig: %s
+          context: %s
+          environment: production
+          owner: "@team"
+
+      alerts:
+        main:
+          source: alertmanager
+          # %s
+          poll: { cluster: %5$s }
+          targets: [%5$s]
+          tokens: [%s]
+
+      people:
+        members:
+          %s: {}
+        groups:
+          "@team": [%11$s]
+
+      policy:
+        # %s
+        alert-is-requester: true
+        gates: [{ approvers: ["@owner"] }]
+        may:
+          - { verbs: [command], who: ["@team"] }
+
+      evidence: { folder: data/evidence }
+      journal:
+        folder: data/journal
+      """
+        .formatted(
+            text("init.comment.head"),
+            terminal().language().getLanguage(),
+            EditedYaml.flow(terminal().zone().getId()),
+            text("init.comment.temporal"),
+            EditedYaml.flow(name),
+            text("init.comment.cluster"),
+            EditedYaml.flow(chosen.file().toString()),
+            EditedYaml.flow(chosen.name()),
+            text("init.comment.poll"),
+            EditedYaml.flow("file:" + secrets.token("alerts.main")),
+            EditedYaml.flow(member),
+            text("init.comment.requester"));
+  }
+
+  /** Whether commands find the member's token by themselves. The settings are written last. */
+  private boolean write(Path file, FirstSecrets secrets, String settings, String member)
+      throws IOException {
+    String whole = secrets.addTo(new EditedYaml(settings), member).text();
+    SecretFile.folder(file.resolveSibling("data/evidence"));
+    SecretFile.folder(file.resolveSibling("data/journal"));
+    String token = Files.readString(secrets.token(member));
+    Path credentials = terminal().credentialsFile();
+    if (!Files.exists(credentials)) {
+      SecretFile.folder(credentials.resolveSibling(""));
+      SecretFile.replace(credentials, token);
+    }
+    new SettingsFile(file, terminal()).write(whole);
+    return Files.readString(credentials).equals(token);
+  }
+
+  private KubeContexts.KubeContext context() {
+    KubeContexts contexts = KubeContexts.read(kubeconfig, this);
+    if (contexts.all().isEmpty()) {
+      throw wrongUsage(
+          "init.no-kubeconfig",
+          contexts.files().stream().map(Path::toString).collect(Collectors.joining(", ")));
+    }
+    List<String> all = contexts.all().stream().map(KubeContexts.KubeContext::name).toList();
+    String names = TerminalText.line(String.join(", ", ShortList.of(all, 10)), 2_000);
+    String usual = contexts.current().orElse(all.size() == 1 ? all.getFirst() : "");
+    String name =
+        context.orElseGet(
+            () -> all.size() == 1 ? usual : answer(text("init.ask.context", names), usual));
+    return contexts
+        .find(name)
+        .orElseThrow(() -> wrongUsage("init.no-context", TerminalText.line(name), names));
+  }
+
+  private String member() {
+    String login =
+        asName(terminal().variable("USER").orElse(System.getProperty("user.name", "")), "me");
+    return checked("--user", user.orElseGet(() -> answer(text("init.ask.user"), login)));
+  }
+
+  private String answer(String question, String usual) {
+    if (yes || !terminal().interactive()) {
+      return usual;
+    }
+    return terminal()
+        .ask()
+        .apply("%s [%s] ".formatted(question, TerminalText.line(usual)))
+        .map(String::strip)
+        .filter(typed -> !typed.isEmpty())
+        .orElse(usual);
+  }
+
+  private String checked(String option, String name) {
+    if (!NAME.matcher(name).matches()) {
+      throw wrongUsage("init.name", option, TerminalText.line(name));
+    }
+    return name;
+  }
+
+  private static String asName(String text, String otherwise) {
+    String name =
+        text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
+    return NAME.matcher(name).matches() ? name : otherwise;
+  }
+}

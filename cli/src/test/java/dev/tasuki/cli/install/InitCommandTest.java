@@ -1,0 +1,143 @@
+package dev.tasuki.cli.install;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.tasuki.cli.CommandRun;
+import dev.tasuki.configuration.ConfigurationReader;
+import dev.tasuki.configuration.Loaded;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.values.json.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class InitCommandTest {
+  private static final String EKS = "arn:aws:eks:ap-northeast-1:123456789012:cluster/Prod_A";
+  private static final String KUBECONFIG =
+      """
+      current-context: "%1$s"
+      contexts:
+        - { name: kind-test, context: { cluster: a, user: a } }
+        - { name: "%1$s", context: { cluster: a, user: a } }
+      """
+          .formatted(EKS);
+
+  @TempDir private Path home;
+  private final Map<String, String> environment = new TreeMap<>();
+
+  @BeforeEach
+  void provideAKubeconfig() throws IOException {
+    Files.writeString(Files.createDirectory(home.resolve(".kube")).resolve("config"), KUBECONFIG);
+    environment.putAll(
+        Map.of("HOME", home.toString(), "USER", "Aiko.Sato", "TASUKI_CONFIG", file().toString()));
+  }
+
+  private Path file() {
+    return home.resolve("our tasuki/tasuki.yml");
+  }
+
+  private TasukiConfiguration written() {
+    Loaded loaded = ConfigurationReader.read(file(), new TreeMap<>());
+    assertThat(loaded.problems()).isEmpty();
+    return loaded.configuration().orElseThrow();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"en_US.UTF-8", "ja_JP.UTF-8"})
+  void itWritesAnInstallationThatCanChangeNothing(String language) throws IOException {
+    environment.put("LANG", language);
+
+    CommandRun run = CommandRun.of(environment, "init", "--yes");
+
+    assertThat(run.code).as(run.err).isZero();
+    TasukiConfiguration configuration = written();
+    String token = Files.readString(home.resolve(".config/tasuki/credentials")).strip();
+    assertThat(configuration.clusters()).containsOnlyKeys("prod-a");
+    assertThat(configuration.clusters().get("prod-a").change()).isEmpty();
+    assertThat(configuration.policy().may()).noneMatch(rule -> rule.verbs().contains("execute"));
+    assertThat(configuration.people().members().get("aiko-sato").tokens().getFirst().hash())
+        .isEqualTo(Json.digestOfText(token));
+    assertThat(configuration.language().getLanguage()).isEqualTo(language.substring(0, 2));
+    assertThat(run.out + Files.readString(file())).doesNotContain(token, "tsk_");
+    assertThat(
+            PosixFilePermissions.toString(
+                Files.getPosixFilePermissions(file().resolveSibling("secrets/starter.key"))))
+        .isEqualTo("rw-------");
+  }
+
+  @Test
+  void runAgainItKeepsTheFileAndWithoutTheFileItKeepsTheKeys() throws IOException {
+    var _ = CommandRun.of(environment, "init", "--yes");
+    String first = Files.readString(file());
+
+    assertThat(CommandRun.of(environment, "init", "--yes", "--user=ben").out)
+        .contains("nothing was changed");
+    assertThat(file()).hasContent(first);
+    Files.delete(file());
+    assertThat(CommandRun.of(environment, "init", "--yes").code).isZero();
+    assertThat(file()).hasContent(first);
+  }
+
+  @Test
+  void theTokenOfAnotherInstallationIsNotReplaced() throws IOException {
+    Path credentials =
+        Files.writeString(
+            Files.createDirectories(home.resolve(".config/tasuki")).resolve("credentials"),
+            "other");
+
+    assertThat(CommandRun.of(environment, "init", "--yes").out)
+        .contains("open --credentials", "aiko-sato.token");
+    assertThat(credentials).hasContent("other");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "init | add --yes",
+        "init --yes --context=prod | no context \"prod\"",
+        "init --yes --user=../x | --user \"../x\" is not a name",
+        "init --yes --kubeconfig=none | no context was found"
+      })
+  void wrongInputIsNamedAndCreatesNothing(String typed, String message) {
+    CommandRun run = CommandRun.of(environment, typed.split(" "));
+
+    assertThat(run.code).isEqualTo(2);
+    assertThat(run.err).contains(message);
+    assertThat(file().resolveSibling("")).doesNotExist();
+  }
+
+  @Test
+  void aBrokenKubeconfigIsNotQuoted() throws IOException {
+    Files.writeString(home.resolve(".kube/config"), "users: [{ token: hush-hush");
+
+    assertThat(CommandRun.of(environment, "init", "--yes").err)
+        .contains("is not YAML")
+        .doesNotContain("hush");
+  }
+
+  @Test
+  void allowShowsTheRightsAndChangesNothingWithoutAgreement() throws IOException {
+    var _ = CommandRun.of(environment, "init", "--yes");
+    String before = Files.readString(file());
+
+    CommandRun run = CommandRun.of(environment, "allow", "release-rollback");
+
+    assertThat(run.out).contains("tasuki-change-release-rollback", "patch deployments.apps");
+    assertThat(run.code).isEqualTo(2);
+    assertThat(CommandRun.of(environment, "allow", "release-rolback", "--yes").err)
+        .contains("release-rollback");
+    assertThat(CommandRun.of(environment, "allow", "release-rollback", "--yes").err)
+        .contains("kubectl is not on the PATH");
+    assertThat(file()).hasContent(before);
+  }
+}

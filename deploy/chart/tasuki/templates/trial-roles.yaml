@@ -1,0 +1,49 @@
+{{- /* The pod reads with its own account. The account for changes exists only while trial.allow names a runbook. */ -}}
+{{- if include "tasuki.trial" . }}
+{{- $name := include "tasuki.name" . }}
+{{- $labels := include "tasuki.labels" (list . "trial") }}
+{{- $rights := include "tasuki.trialRights" . | fromJson }}
+{{- $accounts := dict "read" $name }}
+{{- if .Values.trial.allow }}
+{{- $_ := set $accounts "change" (printf "%s-changes" $name) }}
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ $name }}-changes
+  labels:
+    {{- $labels | nindent 4 }}
+  annotations:
+    kubernetes.io/service-account.name: {{ $name }}-changes
+type: kubernetes.io/service-account-token
+{{- end }}
+{{- range $kind, $account := $accounts }}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ $account }}
+  labels:
+    {{- $labels | nindent 4 }}
+{{- if $.Values.thisCluster.createRoles }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $name }}-{{ $kind }}
+  labels:
+    {{- $labels | nindent 4 }}
+rules:
+  {{- get $rights $kind | toYaml | nindent 2 }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: {{ $name }}-{{ $kind }}
+  labels:
+    {{- $labels | nindent 4 }}
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $name }}-{{ $kind }} }
+subjects: [{ kind: ServiceAccount, name: {{ $account }}, namespace: {{ $.Release.Namespace }} }]
+{{- end }}
+{{- end }}
+{{- end }}
