@@ -85,21 +85,32 @@ record FailureRows(
   }
 
   List<OpenFailure> of(List<Listed> open) {
+    Set<String> explained =
+        open.stream()
+            .filter(this::explains)
+            .flatMap(run -> run.alert().stream())
+            .collect(Collectors.toSet());
     Map<List<Object>, List<Listed>> byCause =
         open.stream()
-            .filter(this::hasSomethingToSay)
+            .filter(run -> hasSomethingToSay(run, explained))
             .collect(Collectors.groupingBy(this::cause, LinkedHashMap::new, Collectors.toList()));
     return byCause.values().stream().flatMap(runs -> row(runs).stream()).toList();
   }
 
-  /** A triage also starts diagnoses that find nothing. */
-  private boolean hasSomethingToSay(Listed run) {
-    return run.alert().isPresent()
-        || view(run)
-            .filter(
-                it ->
-                    !FixOffer.of(it).isEmpty() || card(run).filter(FindingCard::named).isPresent())
-            .isPresent();
+  /**
+   * A triage also starts diagnoses that find nothing, and so may an alert that another of its runs
+   * explains.
+   */
+  private boolean hasSomethingToSay(Listed run, Set<String> explained) {
+    boolean foundNothing =
+        run.summary().mode().equals(Mode.DIAGNOSE.word())
+            && run.summary().state().equals(RunState.HANDED_OVER.word());
+    return explains(run)
+        || run.alert().filter(alert -> !foundNothing || !explained.contains(alert)).isPresent();
+  }
+
+  private boolean explains(Listed run) {
+    return !offers(run).isEmpty() || card(run).filter(FindingCard::named).isPresent();
   }
 
   private List<Object> cause(Listed run) {

@@ -153,6 +153,14 @@ class FailureRowsTest {
   }
 
   @Test
+  void aRunThatFoundNothingHasNoRowIfAnotherRunOfItsAlertNamesTheCause() {
+    diagnosis("Errors", RunState.DONE, "VirtualService/api");
+    diagnosis("Errors", RunState.HANDED_OVER, "");
+
+    assertThat(rows()).extracting(OpenFailure::object).containsExactly("shop/VirtualService/api");
+  }
+
+  @Test
   void theEndOfAnAlertRemovesItsRowButNotThatOfItsNextEpisode() {
     diagnosis("Crash", RunState.DONE, "Deployment/api");
     resolved.put("Crash", NOON.plusSeconds(30));
