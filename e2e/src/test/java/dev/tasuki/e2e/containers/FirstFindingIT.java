@@ -158,7 +158,8 @@ final class FirstFindingIT {
     List<String> commands = command("tasuki init").lines().toList();
     System.out.println(type(here, commands.getFirst() + " --yes"));
 
-    try (ChildProcess first = start(here, commands.get(1), "Tasuki runs at")) {
+    ChildProcess first = start(here, commands.get(1), "Tasuki runs at");
+    try {
       FirstPage page = new FirstPage(site, type(here, commands.getLast()));
       assertThat(page.awaitRow("books/Deployment/api", "crashes")).contains("ApiDown");
       assertThat(type(here, "tasuki runs")).doesNotContain("Watchdog");
@@ -170,10 +171,15 @@ final class FirstFindingIT {
           .isTrue();
       String fix = page.openFix("books/Deployment/api");
       first.kill();
-      try (ChildProcess _ = start(here, commands.get(1), "Tasuki runs at")) {
+      ChildProcess second = start(here, commands.get(1), "Tasuki runs at");
+      try {
         page.approve(fix);
         awaitTheEarlierRelease("books");
+      } finally {
+        second.stop(PATIENCE);
       }
+    } finally {
+      first.stop(PATIENCE);
     }
     assertThat(changesBy("tasuki-server")).containsOnly("patch books/deployments");
   }
