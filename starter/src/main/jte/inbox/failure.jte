@@ -15,6 +15,8 @@
   @if(!failure.harm().isEmpty())<p class="harm">${words.withLocalTimes(failure.harm())}</p>@endif
   @if(!failure.cause().isEmpty())
     <p class="clamped">${words.withLocalTimes(failure.cause())}</p>
+  @elseif(run.state().equals("waiting") || run.state().equals("held"))
+    <p class="muted">${words.text("failure.open.stands", words.state(run.shownState()))}</p>
   @elseif(run.ended().isEmpty())
     <p class="muted">${words.text("failure.open." + (run.mode().equals("execute") ? "fixing" : "looking"))}</p>
   @endif

@@ -2,6 +2,7 @@ package dev.tasuki.e2e.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.e2e.NeedsAControlPlane;
 import dev.tasuki.e2e.OnlyInKillMatrix;
@@ -11,6 +12,7 @@ import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.SandboxPorts;
 import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.sandbox.scenario.FailureScenario;
 import dev.tasuki.sandbox.scenario.OpenSandbox;
 import dev.tasuki.sandbox.scenario.ScenarioFiles;
 import java.io.IOException;
@@ -66,15 +68,16 @@ final class NightFixIT {
         List.of(),
         settings -> {
           settings.withObject("/console").put("enabled", true);
-          failures()
-              .forEach(
-                  scenario ->
-                      settings
-                          .withObject(
-                              "/runbook-settings/"
-                                  + ScenarioFiles.read(scenario).runbook()
-                                  + "/parameters")
-                          .put("steady", "5s"));
+          for (String name : failures()) {
+            FailureScenario scenario = ScenarioFiles.read(name);
+            ObjectNode waits =
+                settings
+                    .withObject("/runbook-settings/" + scenario.runbook() + "/parameters")
+                    .put("steady", "5s");
+            if (scenario.params().filter(given -> given.has("hold")).isPresent()) {
+              waits.put("hold", "5s");
+            }
+          }
           return settings;
         });
     up.startApplications();
