@@ -62,9 +62,10 @@ final class InitCommandTest {
     TasukiConfiguration configuration = written();
     String token = Files.readString(home.resolve(".config/tasuki/credentials")).strip();
     assertThat(configuration.clusters()).containsOnlyKeys("prod-a");
-    assertThat(configuration.clusters().get("prod-a").change()).isEmpty();
+    assertThat(configuration.clusters().firstEntry().getValue().change()).isEmpty();
     assertThat(configuration.policy().may()).noneMatch(rule -> rule.verbs().contains("execute"));
-    assertThat(configuration.people().members().get("aiko-sato").tokens().getFirst().hash())
+    assertThat(configuration.people().members()).containsOnlyKeys("aiko-sato");
+    assertThat(configuration.people().members().firstEntry().getValue().tokens().getFirst().hash())
         .isEqualTo(Json.digestOfText(token));
     assertThat(configuration.language().getLanguage()).isEqualTo(language.substring(0, 2));
     assertThat(run.out + Files.readString(file())).doesNotContain(token, "tsk_");

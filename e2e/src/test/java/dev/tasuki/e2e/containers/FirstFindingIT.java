@@ -118,7 +118,7 @@ final class FirstFindingIT {
         MeteredShops.manifest("alerting", "")
             .replace(
                 "<prometheus>", NeedsContainers.TOOLS.fetchPrometheus().prometheus().toString())
-            .replace("<alertmanager-folder>", alertmanager.getParent().getParent().toString())
+            .replace("<alertmanager-folder>", alertmanager.resolve("../..").normalize().toString())
             .replace("<alertmanager>", alertmanager.getFileName().toString()));
     kubectl.awaitCondition("monitoring", "pod/alerting", "Ready");
   }
