@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -250,16 +249,13 @@ final class FirstFindingIT {
             .text());
   }
 
-  /** Alertmanager's webhook gives the time more exactly than its API. */
   private void assertThePostedAlertJoinsItsRun(Path here) throws IOException {
     String listed =
         kubectl.run(
             "get",
             "--raw=/api/v1/namespaces/monitoring/services/stack-alertmanager:9093/proxy/api/v2/alerts?filter=namespace%3Dbooks");
     ObjectNode alert = (ObjectNode) Json.read(listed, JsonNode.class).get(0);
-    alert
-        .put("status", "firing")
-        .put("startsAt", Instant.parse(alert.path("startsAt").asText()).plusNanos(456).toString());
+    alert.put("status", "firing");
     Files.writeString(
         here.resolve("post.json"), Json.write(Map.of("version", "4", "alerts", List.of(alert))));
     String before = type(here, "tasuki runs -o json");

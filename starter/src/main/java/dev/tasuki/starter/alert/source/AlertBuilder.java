@@ -9,7 +9,6 @@ import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,16 +49,6 @@ final class AlertBuilder {
 
   AlertBuilder status(Alert.Status now) {
     status = now;
-    return this;
-  }
-
-  /** For a source whose API gives the same time less exactly than its webhook. */
-  AlertBuilder episodeInMilliseconds() {
-    episodes =
-        Stream.of(since.truncatedTo(ChronoUnit.MILLIS), since)
-            .map(Instant::toString)
-            .distinct()
-            .toList();
     return this;
   }
 

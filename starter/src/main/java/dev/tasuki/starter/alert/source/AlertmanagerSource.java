@@ -17,7 +17,7 @@ class AlertmanagerSource implements AlertSource {
   }
 
   AlertBuilder alert(PostedJson alert) {
-    return alert("alertmanager", "", alert).episodeInMilliseconds();
+    return alert("alertmanager", "", alert);
   }
 
   @Override
