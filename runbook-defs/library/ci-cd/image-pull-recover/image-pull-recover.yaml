@@ -120,10 +120,8 @@ act:
         title: Set the image
         gate: >-
           ${params.image.hasValue() ? "Change the image of" : "Pin the running image of"} ${vars.name}?
-          ${params.image.hasValue() ? "" : "Its tag is gone from the registry, so it gets the digest that its pods still run."}
-          All its pods are replaced. Serving pods at stake:
-          ${steps.app.available}. No fresh pod is tried first; its rollout strategy alone keeps ${steps.app.kept} available.
-          It gets ${vars.image} instead of ${steps.pods.wanted}.
+          ${params.image.hasValue() ? "It gets " + vars.image + "." : "Its tag is gone from the registry, but its pods still run that image."}
+          All pods are replaced without a trial: ${steps.app.available} serve now, and its rollout keeps ${steps.app.kept} available.
         guards:
           - workload-may-roll: { namespace: "${params.namespace}", workload: "${vars.name}", revision: "${vars.release.revision}",
                                  downtime: "${params.downtime}" }

@@ -13,10 +13,12 @@ parameters.trial: 新しい Pod が Ready を保つべき時間
 parameters.downtime: 新しい Pod の起動前に稼働中の Pod が停止することを許容する
 form.text: ${params.object} の ${params.field} に設定する値は候補であり、記録された以前の値ではありません。確認し、必要なら修正してください。
 form.fields.value: 設定する値（JSON）
+selected.title: リクエストの送り先になる Pod を取得
 put.gate: >-
-  ${params.object} の ${params.field} を ${listed(params.from, "未設定")} から ${listed(vars.to, "未設定")} に変更しますか？${vars.restart ?
-  "その後、次の Pod を再起動します: " + params.workload + "。" : ""}${params.field == "/spec/selector" ?
-  "すべてのリクエストが、新しいラベルを持つ Pod に一斉に切り替わります。" : ""}
+  ${params.object} の${vars.labels != "" ? "リクエストを " + vars.labels + " の Pod に送りますか" :
+  " " + params.field + " を " + listed(params.from, "未設定") + " から " + listed(vars.to, "未設定") + " に変更しますか"}？${vars.restart ?
+  "その後、次の Pod を再起動します: " + params.workload + "。" : ""}${vars.labels == "" ? "" : "このラベルを持つ Ready の Pod の数: " +
+  steps.selected.ready.optMap(n, string(n)).orValue("不明") + "。すべてのリクエストが一斉に切り替わる点にリスクがあります。"}
 configMap.title: ConfigMap を変更
 deployment.title: Deployment を変更
 horizontalPodAutoscaler.title: HorizontalPodAutoscaler を変更

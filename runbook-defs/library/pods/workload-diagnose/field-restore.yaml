@@ -38,13 +38,24 @@ steps:
       to: steps.form.value.orValue(params.to)
       restart: params.workload != "" && !params.refused
   - set: { home: 'listed(params.namespace, vars.name)' }
+  - set:                                  # a selector as kubectl takes it; empty for any other field
+      labels: >-
+        params.field != "/spec/selector" ? "" : vars.to.replace("{", "").replace("}", "").replace('"', "").replace(" ", "").replace(":", "=")
+  - id: selected
+    title: Read the pods that would get the requests
+    when: vars.labels != ""
+    action: kubernetes.list
+    with: { kind: Pod, namespace: "${params.namespace}", selector: "${vars.labels}" }
+    keep: { ready: "size(result.items.filter(pod, pod.ready))" }
+    on-failure: continue                  # the approval request then says that it is not known
   - id: put
     title: Change ${params.object}
     lock: workload/${vars.home}/${listed(params.workload, params.object)}
     gate: >-
-      Change ${params.field} of ${params.object} from ${listed(params.from, "no value")} to ${listed(vars.to, "no value")}?${vars.restart ?
-      " These pods are then restarted: " + params.workload + "." : ""}${params.field == "/spec/selector" ?
-      " All its requests then go at once to the pods that have the new labels." : ""}
+      ${vars.labels != "" ? "Send the requests of " + params.object + " to the pods with " + vars.labels :
+      "Change " + params.field + " of " + params.object + " from " + listed(params.from, "no value") + " to " + listed(vars.to, "no value")}?${vars.restart ?
+      " These pods are then restarted: " + params.workload + "." : ""}${vars.labels == "" ? "" : " Ready pods with these labels: " +
+      steps.selected.ready.optMap(n, string(n)).orValue("not known") + ". The risk is that all requests switch at once."}
     steps:                                # one for each kind, since permissions depend on it
       - id: configMap
         title: Change the ConfigMap

@@ -11,6 +11,7 @@ given:
             field: /spec/selector, before: '{"app":"api-server"}', after: '{"app":"api"}', known: true } }
     workload-has-cause/latest: { causes: [{ kind: service-selector, related: true }] }
     kubernetes.controllers: {}
+    selected: { items: [{ name: api-1, ready: true }, { name: api-2, ready: false }] }
     around/health: {}
     around/alerts: {}
     around/freeze: {}
