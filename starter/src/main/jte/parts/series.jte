@@ -13,8 +13,8 @@
   </svg>
   <p class="muted axis"><span>${words.clock(chart.from())}</span><span>${words.clock(chart.until())}</span></p>
   <p class="legend">
-    <span class="idle">${words.text("series.usual")}</span>
-    @if(chart.onset().isPresent())<span class="bad">${words.text("series.onset")}</span>@endif
+    <span class="idle">${words.text(chart.limit() ? "series.limit" : "series.usual")}</span>
+    @if(chart.onset().isPresent())<span class="bad">${words.text(chart.limit() ? "series.fired" : "series.onset")}</span>@endif
     @if(!chart.changes().isEmpty())<span class="good">${words.text("series.change")}</span>@endif
   </p>
 </figure>

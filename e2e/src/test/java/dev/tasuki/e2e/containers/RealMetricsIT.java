@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.e2e.Cli;
 import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.e2e.console.RecoveryPage;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runs.view.RunState;
@@ -148,6 +149,7 @@ final class RealMetricsIT {
     tasuki.sandbox().aws().play(Situation.defaults("/aws").toPrettyString());
     tasuki.adjust(
         settings -> {
+          settings.withObject("/console").put("enabled", true);
           settings.withObject("/systems/metrics").put("kind", "prometheus").put("url", prometheus);
           ObjectNode runbook = settings.withObject("/runbook-settings/workload-diagnose");
           runbook.withObject("/parameters").put("steady", "30s");
@@ -215,6 +217,8 @@ final class RealMetricsIT {
     assertThat(helped.verified()).as(helped.now()).contains(true);
     assertThat(helped.now()).contains("HighRequestLatency");
     assertThat(shops.alert(THROTTLED.name())).isEmpty();
+    RecoveryPage.assertShowsTheRecovery(
+        tasuki.sandbox(), helped.id(), SNAPSHOTS.resolve("recovery.png"));
 
     assertThat(inVain.state()).as(inVain.now()).isEqualTo(RunState.HANDED_OVER);
     assertThat(inVain.now()).contains("did not remove the harm", "HighRequestLatency");

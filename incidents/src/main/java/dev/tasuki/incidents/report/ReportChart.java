@@ -54,8 +54,12 @@ public record ReportChart(SeriesChart series, String period, String legend, Stri
                         words.shortTime(series.from()),
                         words.shortTime(series.until()),
                         series.last()),
-                    words.text(
-                        series.changes().isEmpty() ? "chart.legend" : "chart.legend.changes"),
+                    legend(series, words),
                     recovery));
+  }
+
+  private static String legend(SeriesChart series, Wording words) {
+    String dashed = words.text(series.limit() ? "chart.legend.limit" : "chart.legend");
+    return series.changes().isEmpty() ? dashed : words.text("chart.legend.changes", dashed);
   }
 }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param highest the value at the top of the box, with its unit; the bottom is zero
  * @param last the latest value, with its unit
  * @param usual the height of the value before the fault
+ * @param limit whether {@code usual} is the threshold of an alert instead
  * @param onset where the series began to change
  * @param changes where the run has changed something
  */
@@ -31,6 +32,7 @@ public record SeriesChart(
     String last,
     List<Spot> line,
     double usual,
+    boolean limit,
     OptionalDouble onset,
     List<Double> changes) {
   public static final int WIDTH = 600;
@@ -93,6 +95,7 @@ public record SeriesChart(
                 .map(point -> new Spot(x.applyAsDouble(point.at()), y.applyAsDouble(point.value())))
                 .toList(),
             y.applyAsDouble(series.usual()),
+            series.signal().equals("alert"),
             Stream.of(series.since()).filter(within).mapToDouble(x).findFirst(),
             changes.stream().filter(within).map(x::applyAsDouble).distinct().toList()));
   }

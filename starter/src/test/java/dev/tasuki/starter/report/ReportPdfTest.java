@@ -124,6 +124,7 @@ class ReportPdfTest {
             "0%",
             line,
             98,
+            false,
             OptionalDouble.empty(),
             List.of(390.0));
     byte[] pdf =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.activities.diagnosis.metrics.AlertRule;
 import dev.tasuki.activities.diagnosis.metrics.MetricSources;
+import dev.tasuki.catalogue.kubernetes.diagnosis.KeptSeries;
 import dev.tasuki.catalogue.kubernetes.diagnosis.MeasureRecovery;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.sandbox.process.ChildProcess;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +38,8 @@ final class AlertRuleIT {
        rules:
          - { alert: Slow, expr: 'max by (namespace, pod) (seconds) > 0.5' }
          - { alert: Mesh, expr: 'mesh_errors > 5' }
+         - { alert: Quick, expr: 'max by (namespace, pod) (seconds{pod=~"few-.*|x and y"}) < 1' }
+         - { alert: Both, expr: 'seconds > 0.5 and seconds < 9' }
    """;
 
   private static Instant before;
@@ -59,6 +63,10 @@ final class AlertRuleIT {
             sample("shop", "silent-a", 2, before),
             sample("shop", "well-a", 0.1, before),
             sample("shop", "well-a", 0.1, after),
+            sample("shop", "few-a", 0.4, before),
+            sample("shop", "few-a", 3, after),
+            sample("shop", "few-b", 0.2, before),
+            sample("shop", "few-b", 2, after),
             sample("other", "fixed-a", 3, after),
             meshSample("shop", "api", 20, before),
             meshSample("shop", "api", 1, after),
@@ -106,7 +114,9 @@ final class AlertRuleIT {
   @CsvSource({
     "Slow, Deployment/fixed, gone 2 0.1",
     "Slow, Deployment/slow, remains 2 1.5",
-    "Slow, '', remains 2 1.5",
+    "Slow, '', remains 2 3",
+    "Quick, Deployment/few, gone 0.2 2",
+    "Both, Deployment/slow, remains 2 1.5",
     "Slow, Deployment/silent, unknown",
     "Slow, Deployment/well, unknown",
     "Mesh, Service/api, gone 20 1",
@@ -115,16 +125,7 @@ final class AlertRuleIT {
   })
   void anExpressionCountsAsFalseOnlyIfItHeldForTheObjectAndStillHasData(
       String name, String of, String expected) {
-    on.configure(on.played.url() + "/metrics", "http://" + ADDRESS);
-
-    Optional<MeasureRecovery.Output> found =
-        new AlertRule(
-                MetricSources.prometheus(on.apis(), on.attempt).orElseThrow(),
-                name,
-                before,
-                "shop",
-                of)
-            .compare(before, after);
+    Optional<MeasureRecovery.Output> found = compare(name, of);
 
     assertThat(
             found
@@ -134,5 +135,35 @@ final class AlertRuleIT {
                             " ", one.gone() ? "gone" : "remains", one.before(), one.after()))
                 .orElse("unknown"))
         .isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Slow, Deployment/fixed, 2, 0.1, 0.5",
+    "Slow, Deployment/slow, 2, 1.5, 0.5",
+    "Mesh, Service/api, 20, 1, 5",
+    "Quick, Deployment/few, 0.2, 2, 1"
+  })
+  void theSeriesGoesFromTheWorstValueBeforeTheChangeToThePresentOne(
+      String name, String of, double first, double last, double threshold) {
+    KeptSeries series = compare(name, of).orElseThrow().series().getFirst();
+
+    assertThat(series.points()).hasSizeBetween(2, 40);
+    assertThat(series.points().getFirst().value()).isEqualTo(first);
+    assertThat(series.points().getLast().value()).isEqualTo(last);
+    assertThat(series.points().getLast().at().getEpochSecond()).isEqualTo(after.getEpochSecond());
+    assertThat(series.usual()).isEqualTo(threshold);
+  }
+
+  @Test
+  void anExpressionOfSeveralConditionsHasNoSeries() {
+    assertThat(compare("Both", "Deployment/slow").orElseThrow().series()).isEmpty();
+  }
+
+  private Optional<MeasureRecovery.Output> compare(String name, String of) {
+    on.configure(on.played.url() + "/metrics", "http://" + ADDRESS);
+    return new AlertRule(
+            MetricSources.prometheus(on.apis(), on.attempt).orElseThrow(), name, before, "shop", of)
+        .compare(before, after);
   }
 }
