@@ -9,6 +9,9 @@
 @for(var pause : troubles.pauses().value().orElse(List.of()))
   <p class="banner waiting"><span>${words.said(pause.inWords())} <a href="/console/status">${words.text("nav.status")}</a></span></p>
 @endfor
+@for(var why : troubles.failures().value().map(it -> it.unheard()).orElse(List.of()))
+  <p class="banner waiting">${why}</p>
+@endfor
 <section class="card">
   <h2>${words.text("failures")}</h2>
   @for(var incident : troubles.incidents().value().orElse(List.of()))

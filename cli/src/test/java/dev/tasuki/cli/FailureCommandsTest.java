@@ -64,7 +64,9 @@ class FailureCommandsTest {
             fixes,
             Optional.empty());
     starter.answer(
-        "GET /api/v1/failures?language=en", 200, new FailureList(List.of(failure), false));
+        "GET /api/v1/failures?language=en",
+        200,
+        new FailureList(List.of(failure), false, List.of()));
 
     assertThat(starter.run("failures").out)
         .startsWith("shop/Deployment/api · prod-a · since ")
@@ -82,8 +84,8 @@ class FailureCommandsTest {
 
   @Test
   void aListThatIsCutDoesNotSayThatNothingIsBroken() {
-    starter.answerOnce(200, new FailureList(List.of(), false));
-    starter.answerOnce(200, new FailureList(List.of(), true));
+    starter.answerOnce(200, new FailureList(List.of(), false, List.of()));
+    starter.answerOnce(200, new FailureList(List.of(), true, List.of()));
 
     assertThat(starter.run("failures").out).startsWith("No alert or triage");
     assertThat(starter.run("failures").out).startsWith("There may be more");
@@ -114,5 +116,13 @@ class FailureCommandsTest {
         .contains(
             "before any approval request",
             "./tasuki start release-rollback --target prod-a -p namespace=shop --reason=ApiDown --mode execute --incident INC-2026-0001 --drill\n");
+  }
+
+  @Test
+  void alertsThatDoNotArriveAreSaidInsteadOfAllClear() {
+    starter.answerOnce(
+        200, new FailureList(List.of(), false, List.of("Alerts may be missing here.")));
+
+    assertThat(starter.run("failures").out).isEqualTo("Alerts may be missing here.\n");
   }
 }

@@ -197,8 +197,6 @@ public final class ConfigurationReader {
             in.section("temporal", section -> TemporalReader.temporal(section, variables)),
             links,
             bundled ? List.of() : in.values("runbooks", ValueForms::path),
-            Optional.of(in.yaml().texts("shipped").stream().map(Scalar::text).toList())
-                .filter(_ -> in.has("shipped") || in.isBlank("shipped", "[]")),
             clusters,
             accounts,
             new RingsReader(accounts, clusters, targets.units()).rings(in),
@@ -207,11 +205,11 @@ public final class ConfigurationReader {
                     people,
                     in.optional("policy", PolicyReader::policy).orElse(PolicyReader.SHIPPED),
                     in.section("api", ApiReader::api),
-                    IncidentsReader.incidents(in, people, targets.forDrills())),
+                    IncidentsReader.incidents(in, people, targets.forDrills()),
+                    starts(in, environments)),
                 version),
             in.optional("slack", ChannelsReader::slack),
             in.section("pager", pager -> pager.value("api", ValueForms::baseUrl)).orElse(PAGER_API),
-            ChannelsReader.alerts(in),
             in.section("worker", ConfigurationReader::worker),
             starter,
             evidence,
@@ -235,7 +233,6 @@ public final class ConfigurationReader {
             outbound.settings(),
             in.optional("console", section -> ConsoleSettings.read(section, links.starter()))
                 .flatMap(console -> console),
-            RunbookSettingsReader.settings(in, environments.used()),
             in.section(
                 "masking",
                 masking -> masking.values("patterns", ConfigurationReader::maskedPattern)));
@@ -248,6 +245,14 @@ public final class ConfigurationReader {
           "add the public key of who reviews: tasuki keys new --reviewing");
     }
     return read;
+  }
+
+  private static LiveSettings.Starts starts(Binder in, Environments environments) {
+    return new LiveSettings.Starts(
+        Optional.of(in.yaml().texts("shipped").stream().map(Scalar::text).toList())
+            .filter(_ -> in.has("shipped") || in.isBlank("shipped", "[]")),
+        RunbookSettingsReader.settings(in, environments.used()),
+        ChannelsReader.alerts(in));
   }
 
   private static Optional<String> maskedPattern(YamlNode.Scalar pattern, Binder in) {

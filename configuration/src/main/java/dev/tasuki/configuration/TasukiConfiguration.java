@@ -46,7 +46,6 @@ import java.util.stream.Stream;
  * {@code tasuki.yml}, read and checked. Secrets are still references.
  *
  * @param runbooks folders, absolute, in order; the shipped library is behind them
- * @param shipped the shipped runbooks and categories that can be started; absent: all
  * @param bundle file, absolute, of the reviewed bundle that stands in the place of folders
  * @param pagerApi base URL of PagerDuty's events, without slash at its end
  * @param evidence the payload store, one for starter and workers
@@ -63,14 +62,12 @@ public record TasukiConfiguration(
     Temporal temporal,
     Links links,
     List<Path> runbooks,
-    Optional<List<String>> shipped,
     SortedMap<String, Cluster> clusters,
     SortedMap<String, Account> accounts,
     SortedMap<String, Ring> rings,
     LiveSettings live,
     Optional<Slack> slack,
     String pagerApi,
-    SortedMap<String, Integration> alerts,
     WorkerSettings worker,
     Listen starter,
     EvidenceSettings evidence,
@@ -87,16 +84,13 @@ public record TasukiConfiguration(
     ProbeSettings probes,
     OutboundSettings outbound,
     Optional<ConsoleSettings> console,
-    List<RunbookSettings> runbookSettings,
     List<String> maskedPatterns) {
   public TasukiConfiguration {
     runbooks = List.copyOf(runbooks);
-    runbookSettings = List.copyOf(runbookSettings);
     maskedPatterns = List.copyOf(maskedPatterns);
     clusters = sorted(clusters);
     accounts = sorted(accounts);
     rings = sorted(rings);
-    alerts = sorted(alerts);
     freezes = sorted(freezes);
   }
 
@@ -114,6 +108,19 @@ public record TasukiConfiguration(
 
   public IncidentSettings incidents() {
     return live.written().incidents();
+  }
+
+  /** The shipped runbooks and categories that can be started; absent for all. */
+  public Optional<List<String>> shipped() {
+    return live.written().starts().shipped();
+  }
+
+  public List<RunbookSettings> runbookSettings() {
+    return live.written().starts().runbookSettings();
+  }
+
+  public SortedMap<String, Integration> alerts() {
+    return live.written().starts().alerts();
   }
 
   public static <V> SortedMap<String, V> sorted(SortedMap<String, V> map) {

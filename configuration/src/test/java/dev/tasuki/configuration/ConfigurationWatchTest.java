@@ -32,6 +32,13 @@ final class ConfigurationWatchTest {
       """;
   private static final String WITHOUT_BEN = BOTH.replace(", ben: ", " ").replace(", ben", "");
 
+  private static final String STARTS =
+      """
+      shipped: [nodes]
+      runbook-settings: { node-replace: { triggers: { start: off } } }
+      alerts: { main: { source: alertmanager, tokens: [env:TOKEN], targets: [] } }
+      """;
+
   @TempDir Path folder;
   private Path file;
   private TasukiConfiguration configuration;
@@ -164,5 +171,29 @@ final class ConfigurationWatchTest {
     assertThat(state.needsRestart()).containsExactly("incidents.csirt");
     assertThat(configuration.incidents().rules().of(IncidentSeverity.SEV1).call())
         .contains("@duty:incident");
+  }
+
+  @Test
+  void runbooksTheirSettingsAndIntegrationsAreReloaded() throws IOException {
+    assertThat(written(BOTH + STARTS).needsRestart()).isEmpty();
+
+    assertThat(configuration.shipped()).contains(List.of("nodes"));
+    assertThat(configuration.runbookSettings())
+        .extracting(it -> it.runbook().text())
+        .containsExactly("node-replace");
+    assertThat(configuration.alerts()).containsOnlyKeys("main");
+  }
+
+  @Test
+  void theyWaitForTheRestartThatANewClusterNeeds() throws IOException {
+    String cluster = "clusters: { prod-a: { in-cluster: true, environment: production } }\n";
+
+    FileState state = written(WITHOUT_BEN + cluster + STARTS);
+
+    assertThat(state.needsRestart())
+        .containsExactly("clusters", "alerts", "runbook-settings", "shipped");
+    assertThat(configuration.alerts()).isEmpty();
+    assertThat(configuration.shipped()).isEmpty();
+    assertThat(configuration.people().members()).containsOnlyKeys("aiko");
   }
 }

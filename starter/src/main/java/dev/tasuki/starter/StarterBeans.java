@@ -12,6 +12,7 @@ import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.pause.SwitchboardCopies;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.starter.alert.heartbeat.AlertHeartbeats;
+import dev.tasuki.starter.alert.heartbeat.AlertPolls;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.breaker.Breakers;
 import dev.tasuki.starter.breaker.TemporalBreakers;
@@ -284,6 +285,7 @@ final class StarterBeans {
       HistoryProtection protection,
       RestoreWatch restore,
       AlertHeartbeats heartbeats,
+      AlertPolls polls,
       Secrets secrets,
       Clock clock) {
     return new Readiness(
@@ -298,6 +300,7 @@ final class StarterBeans {
         protection,
         restore,
         heartbeats,
+        polls,
         List.of(
             TemporalCredentials.checkup(configuration.temporal(), secrets, clock, Locale.ENGLISH),
             ExpiryCheckup.ofTokens(configuration, clock, Locale.ENGLISH)));

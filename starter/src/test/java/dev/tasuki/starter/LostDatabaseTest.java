@@ -163,14 +163,12 @@ final class LostDatabaseTest {
         it.temporal(),
         it.links(),
         it.runbooks(),
-        it.shipped(),
         it.clusters(),
         it.accounts(),
         it.rings(),
         it.live(),
         it.slack(),
         it.pagerApi(),
-        it.alerts(),
         it.worker(),
         new TasukiConfiguration.Listen("127.0.0.1", Ports.free(), Ports.free()),
         it.evidence(),
@@ -187,7 +185,6 @@ final class LostDatabaseTest {
         it.probes(),
         it.outbound(),
         it.console(),
-        it.runbookSettings(),
         it.maskedPatterns());
   }
 }

@@ -312,7 +312,6 @@ final class StarterFixture implements AutoCloseable {
         new TasukiConfiguration.Temporal(temporalAddress, "default"),
         new TasukiConfiguration.Links("http://ui:8233/", "http://starter:8080"),
         List.<Path>of(),
-        Optional.empty(),
         clusters,
         new TreeMap<>(),
         new TreeMap<>(),
@@ -331,10 +330,10 @@ final class StarterFixture implements AutoCloseable {
                             List.of("command"), List.of(), List.of(), List.of("@sre"))),
                     Optional.empty()),
                 ApiSettings.NONE,
-                IncidentSettings.DEFAULT)),
+                IncidentSettings.DEFAULT,
+                new LiveSettings.Starts(Optional.empty(), List.of(), alerts))),
         slack,
         "http://127.0.0.1:1",
-        alerts,
         new WorkerSettings("127.0.0.1", Ports.free(), List.of("default"), Optional.empty(), 10),
         new TasukiConfiguration.Listen("127.0.0.1", Ports.free(), Ports.free()),
         EvidenceSettings.NONE,
@@ -351,7 +350,6 @@ final class StarterFixture implements AutoCloseable {
         ProbeSettings.NONE,
         OutboundSettings.UNSET,
         Optional.empty(),
-        List.of(),
         List.of());
   }
 

@@ -19,6 +19,7 @@ import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.protocol.doctor.ExpiryCheckup;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.worker.pause.SwitchWatch;
+import dev.tasuki.worker.relay.AlertmanagerRelay;
 import dev.tasuki.workflows.history.HistoryProtection;
 import dev.tasuki.workflows.namespace.AttributesCheckup;
 import dev.tasuki.workflows.namespace.Namespace;
@@ -53,6 +54,7 @@ final class WorkerCheckups {
   private final SharingWatch sharing;
   private final ConfigurationHealth file;
   private final SwitchWatch switches;
+  private final AlertmanagerRelay relay;
   private final List<ExpiryCheckup> expiries = new ArrayList<>();
 
   WorkerCheckups(
@@ -64,7 +66,9 @@ final class WorkerCheckups {
       SharingWatch sharing,
       SwitchWatch switches,
       HistoryProtection protection,
-      Secrets secrets) {
+      Secrets secrets,
+      AlertmanagerRelay relay) {
+    this.relay = relay;
     this.sharing = sharing;
     this.file = new ConfigurationHealth(configuration.live());
     this.switches = switches;
@@ -132,9 +136,12 @@ final class WorkerCheckups {
 
   /** What is followed all the time, and needs no round of checks. */
   private List<Diagnosis> watched() {
-    return Stream.concat(
-            Stream.concat(file.problems().stream(), sharing.differences().stream()),
-            switches.warning().stream())
+    return Stream.of(
+            file.problems(),
+            sharing.differences(),
+            switches.warning().stream().toList(),
+            relay.problems())
+        .flatMap(List::stream)
         .toList();
   }
 

@@ -22,6 +22,7 @@ public final class FailuresCommand extends ServerCommand {
 
   private String told(FailureList list) {
     List<String> parts = new ArrayList<>(list.failures().stream().map(this::told).toList());
+    list.unheard().stream().map(why -> TerminalText.line(why, 1_000)).forEach(parts::add);
     if (list.cut()) {
       parts.add(text("failures.cut"));
     } else if (parts.isEmpty()) {

@@ -1,7 +1,10 @@
 package dev.tasuki.configuration.reload;
 
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.TasukiConfiguration.People;
 import dev.tasuki.configuration.TasukiConfiguration.Policy;
+import dev.tasuki.configuration.customise.RunbookSettings;
 import dev.tasuki.configuration.incident.IncidentSettings;
 import dev.tasuki.configuration.incident.OutsideShifts;
 import dev.tasuki.configuration.policy.ApiSettings;
@@ -9,8 +12,10 @@ import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
@@ -20,17 +25,35 @@ import java.util.function.Consumer;
  */
 public final class LiveSettings {
   /** The chart leaves the same keys out of the checksum that replaces its pods. */
-  public static final List<String> RELOADED = List.of("api", "people", "policy", "severities");
+  public static final List<String> RELOADED =
+      List.of("alerts", "api", "people", "policy", RunbookSettings.KEY, "severities", "shipped");
+
+  /** These name targets and systems, and so wait for a restart together with them. */
+  private static final List<String> NAMING = List.of("alerts", RunbookSettings.KEY, "shipped");
+
+  private static final List<String> NAMED = List.of("accounts", "clusters", "systems");
 
   /** Of {@code incidents}, only the rules of the severities are replaced. */
   public record Sections(
-      People people, Policy policy, ApiSettings api, IncidentSettings incidents) {}
+      People people, Policy policy, ApiSettings api, IncidentSettings incidents, Starts starts) {}
+
+  /** Which runbooks there are, with which values, and whose alerts start them. */
+  public record Starts(
+      Optional<List<String>> shipped,
+      List<RunbookSettings> runbookSettings,
+      SortedMap<String, Integration> alerts) {
+    public Starts {
+      runbookSettings = List.copyOf(runbookSettings);
+      alerts = TasukiConfiguration.sorted(alerts);
+    }
+  }
 
   private final FileVersion started;
   private final List<Consumer<FileState>> listeners = new CopyOnWriteArrayList<>();
   private volatile FileVersion version;
   private volatile Sections written;
   private Sections accepted;
+  private FileVersion startsFrom;
   private volatile FileState state;
   private volatile People people;
   private OnCallBoard board = OnCallBoard.EMPTY;
@@ -38,6 +61,7 @@ public final class LiveSettings {
 
   public LiveSettings(Sections sections, FileVersion version) {
     this.started = version;
+    this.startsFrom = version;
     this.version = version;
     this.written = sections;
     this.accepted = sections;
@@ -90,6 +114,14 @@ public final class LiveSettings {
     IncidentSettings kept = written.incidents();
     List<String> needsRestart = new ArrayList<>(started.differences(read.version));
     needsRestart.removeAll(RELOADED);
+    Starts starts = written.starts();
+    if (Collections.disjoint(needsRestart, NAMED)) {
+      starts = next.starts();
+      startsFrom = read.version;
+    }
+    startsFrom.differences(read.version).stream()
+        .filter(NAMING::contains)
+        .forEach(needsRestart::add);
     // Its default depends on the groups.
     if (!needsRestart.contains("incidents")
         && !kept.rules().csirt().equals(next.incidents().rules().csirt())) {
@@ -97,7 +129,11 @@ public final class LiveSettings {
     }
     written =
         new Sections(
-            next.people(), next.policy(), next.api(), kept.withSeveritiesOf(next.incidents()));
+            next.people(),
+            next.policy(),
+            next.api(),
+            kept.withSeveritiesOf(next.incidents()),
+            starts);
     accepted = written;
     follow(board, outage);
     version = read.version;

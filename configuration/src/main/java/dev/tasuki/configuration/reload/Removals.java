@@ -20,7 +20,8 @@ final class Removals {
         people(inForce.people(), refused.people()),
         inForce.policy(),
         inForce.api().keepingOnlyClientsOf(refused.api()),
-        inForce.incidents());
+        inForce.incidents(),
+        inForce.starts());
   }
 
   private static People people(People inForce, People refused) {

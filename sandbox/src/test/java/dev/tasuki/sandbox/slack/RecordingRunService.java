@@ -141,7 +141,7 @@ final class RecordingRunService implements RunService {
 
   @Override
   public OpenFailures.Found failures(Person person, Locale language) {
-    return new OpenFailures.Found(failures.get(), false);
+    return new OpenFailures.Found(failures.get(), false, List.of());
   }
 
   @Override

@@ -99,16 +99,22 @@ final class FindingAnswers {
    * What is broken now.
    *
    * @param complete false if there may be more
-   * @param hint what to do if nothing is listed
+   * @param hint why alerts may be missing, or what to do if nothing is listed
    */
   record Failures(List<Failure> failures, boolean complete, Optional<String> hint) {
     static Failures of(OpenFailures.Found found) {
       return new Failures(
           found.failures().stream().map(Failure::of).toList(),
-          !found.cut(),
-          found.failures().isEmpty()
-              ? Optional.of(Text.of("agent.no-failure").english())
-              : Optional.empty());
+          !found.cut() && found.unheard().isEmpty(),
+          hint(found));
+    }
+
+    private static Optional<String> hint(OpenFailures.Found found) {
+      if (!found.unheard().isEmpty()) {
+        return Optional.of(line(String.join(" ", found.unheard())));
+      }
+      return Optional.of(Text.of("agent.no-failure").english())
+          .filter(_ -> found.failures().isEmpty());
     }
   }
 

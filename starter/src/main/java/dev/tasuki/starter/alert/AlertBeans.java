@@ -63,10 +63,11 @@ final class AlertBeans {
       Memories memories,
       Audit audit,
       MeterRegistry meters) {
-    AlertCounts counts = new AlertCounts(configuration.alerts().keySet(), meters);
+    AlertCounts counts = new AlertCounts(() -> configuration.alerts().keySet(), meters);
+    configuration.live().onChange(_ -> counts.register());
     return new AlertEndpoint(
         new AlertSources(Outbound.of(configuration, secrets)),
-        new Integrations(configuration.alerts(), secrets),
+        new Integrations(configuration::alerts, secrets),
         alerts,
         heartbeats,
         name -> new AlertOutcomes(counts.known(name), counts, recent, audit, memories),

@@ -2,8 +2,9 @@ package dev.tasuki.starter.alert;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * What became of alerts, by integration. Every outcome is there from the beginning: the first
@@ -40,13 +41,19 @@ public final class AlertCounts {
           UNAUTHENTICATED);
 
   private final MeterRegistry meters;
-  private final List<String> integrations;
+  private final Supplier<Set<String>> integrations;
 
-  public AlertCounts(Collection<String> integrations, MeterRegistry meters) {
+  public AlertCounts(Supplier<Set<String>> integrations, MeterRegistry meters) {
     this.meters = meters;
-    this.integrations = List.copyOf(integrations);
-    this.integrations.forEach(
-        integration -> OUTCOMES.forEach(outcome -> counter(integration, outcome)));
+    this.integrations = integrations;
+    register();
+  }
+
+  /** Makes the series that the present integrations lack. */
+  void register() {
+    integrations
+        .get()
+        .forEach(integration -> OUTCOMES.forEach(outcome -> counter(integration, outcome)));
   }
 
   private Counter counter(String integration, String outcome) {
@@ -64,6 +71,6 @@ public final class AlertCounts {
 
   /** The name under which a post is counted: anybody can make up names. */
   String known(String integration) {
-    return integrations.contains(integration) ? integration : "unknown";
+    return integrations.get().contains(integration) ? integration : "unknown";
   }
 }

@@ -37,7 +37,7 @@ final class FailureRoutes {
     }
     OpenFailures.Found found =
         failures.of(ApiAuthentication.personOf(request), Locale.of(language));
-    return new FailureList(found.failures(), found.cut());
+    return new FailureList(found.failures(), found.cut(), found.unheard());
   }
 
   /** Starts what a run has proposed, or joins the open run of that proposal. */

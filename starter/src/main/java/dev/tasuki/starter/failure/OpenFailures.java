@@ -7,11 +7,14 @@ import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.alert.RecentAlerts;
+import dev.tasuki.starter.alert.heartbeat.AlertHeartbeats;
+import dev.tasuki.starter.alert.heartbeat.AlertPolls;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.library.RunbookTitles;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.run.listing.RunFilter;
 import dev.tasuki.starter.run.listing.RunIndex;
+import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +42,8 @@ public final class OpenFailures {
   private final RunIndex index;
   private final ListedViews views;
   private final RecentAlerts alerts;
+  private final AlertHeartbeats heartbeats;
+  private final AlertPolls polls;
   private final Incidents incidents;
   private final Allowances allowances;
   private final RunbookTitles titles;
@@ -47,6 +53,8 @@ public final class OpenFailures {
       RunIndex index,
       ListedViews views,
       RecentAlerts alerts,
+      AlertHeartbeats heartbeats,
+      AlertPolls polls,
       Incidents incidents,
       Allowances allowances,
       RunbookTitles titles,
@@ -54,6 +62,8 @@ public final class OpenFailures {
     this.index = index;
     this.views = views;
     this.alerts = alerts;
+    this.heartbeats = heartbeats;
+    this.polls = polls;
     this.incidents = incidents;
     this.allowances = allowances;
     this.titles = titles;
@@ -64,8 +74,9 @@ public final class OpenFailures {
    * Some failures, the newest first.
    *
    * @param cut whether there may be more
+   * @param unheard for each integration whose alerts do not arrive, a sentence that says why
    */
-  public record Found(List<OpenFailure> failures, boolean cut) {}
+  public record Found(List<OpenFailure> failures, boolean cut, List<String> unheard) {}
 
   /** Those that the person may view. */
   public Found of(Person person, Locale language) {
@@ -85,7 +96,10 @@ public final class OpenFailures {
         views.of(newest.stream().map(FailureRows.Listed::summary).toList(), PATIENCE);
     return new Found(
         new FailureRows(all, read, language, id -> titles.of(id, language)).of(newest),
-        listed.cut() || open.size() > MOST);
+        listed.cut() || open.size() > MOST,
+        Stream.concat(heartbeats.silent().stream(), polls.unread().stream())
+            .map(why -> Text.of("alerts.unheard", why).in(language))
+            .toList());
   }
 
   private static FailureRows.Listed listed(ListedRun run) {

@@ -12,6 +12,7 @@ import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.protocol.doctor.ExpiryCheckup;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.starter.alert.heartbeat.AlertHeartbeats;
+import dev.tasuki.starter.alert.heartbeat.AlertPolls;
 import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.pause.SwitchesWatch;
 import dev.tasuki.starter.run.restore.RestoreWatch;
@@ -56,6 +57,7 @@ public final class Readiness implements AutoCloseable {
   private final SocketWatch socket;
   private final RestoreWatch restore;
   private final AlertHeartbeats heartbeats;
+  private final AlertPolls polls;
   private final List<ExpiryCheckup> expiries;
 
   public Readiness(
@@ -70,7 +72,9 @@ public final class Readiness implements AutoCloseable {
       HistoryProtection protection,
       RestoreWatch restore,
       AlertHeartbeats heartbeats,
+      AlertPolls polls,
       List<ExpiryCheckup> expiries) {
+    this.polls = polls;
     this.restore = restore;
     this.heartbeats = heartbeats;
     this.expiries = List.copyOf(expiries);
@@ -148,7 +152,8 @@ public final class Readiness implements AutoCloseable {
             switches.warning().stream(),
             socket.problem().stream(),
             restore.warning().stream(),
-            heartbeats.problems().stream())
+            heartbeats.problems().stream(),
+            polls.problems().stream())
         .flatMap(Function.identity())
         .toList();
   }

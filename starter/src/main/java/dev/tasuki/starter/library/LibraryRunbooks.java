@@ -188,14 +188,19 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
     return replaced.orElseGet(first::join);
   }
 
-  /** What decides the groups of a runbook, and whether its gates and forms can be answered. */
+  /**
+   * What decides which runbooks there are, their values and groups, and whether its gates and forms
+   * can be answered.
+   */
   private static List<Object> basis(TasukiConfiguration configuration) {
     LiveSettings.Sections written = configuration.live().written();
     return List.of(
         written.people().members().keySet(),
         written.people().groups(),
         written.people().roles(),
-        written.policy().gates());
+        written.policy().gates(),
+        written.starts().shipped(),
+        written.starts().runbookSettings());
   }
 
   /** After a reload of tasuki.yml, the runbooks are what a restart would make them. */

@@ -4,8 +4,8 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.protocol.notice.Notice;
-import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.starter.library.Runbooks;
+import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.run.Memories;
 import dev.tasuki.starter.schedule.TemporalSchedules.Adjustment;
 import dev.tasuki.starter.schedule.TemporalSchedules.Operation;
@@ -36,7 +36,7 @@ public final class ScheduleKeeper {
   private final Memories memories;
   private final Journal journal;
   private final Clock clock;
-  private Optional<BundleOrigin> bundle = Optional.empty();
+  private List<StartableRunbook> settledFor = List.of();
   private Instant settledUntil = Instant.MIN;
 
   ScheduleKeeper(
@@ -55,15 +55,15 @@ public final class ScheduleKeeper {
   }
 
   /**
-   * One round. It asks Temporal nothing while the bundle is the same and the last round, not long
-   * ago, found all as written.
+   * One round. It asks Temporal nothing while the runbooks are the same and the last round, not
+   * long ago, found all as written.
    *
    * @param ifAny is run first where there is a schedule
    */
   public void keep(Runnable ifAny) {
-    Optional<BundleOrigin> inForce = runbooks.bundleInForce();
+    List<StartableRunbook> inForce = runbooks.allVariants();
     Instant now = clock.instant();
-    if (inForce.equals(bundle) && now.isBefore(settledUntil)) {
+    if (inForce.equals(settledFor) && now.isBefore(settledUntil)) {
       return;
     }
     SortedMap<String, WantedSchedule> all = wanted.all();
@@ -76,7 +76,7 @@ public final class ScheduleKeeper {
             .toList();
     needed.forEach(this::apply);
     all.values().forEach(one -> one.refusal().ifPresent(why -> tell(one, why)));
-    bundle = inForce;
+    settledFor = inForce;
     settledUntil = needed.isEmpty() ? now.plus(RECHECK) : Instant.MIN;
   }
 

@@ -12,57 +12,74 @@ import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.alert.AlertSettings.Poll;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.journal.store.PayloadStores;
+import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.protocol.doctor.PollReport;
+import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import io.micronaut.context.annotation.Context;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
+import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** Reads the Alertmanager of each integration that has {@code poll}, and posts what is new. */
 @Context
-final class AlertmanagerRelay {
+public final class AlertmanagerRelay {
   private static final Logger LOG = LoggerFactory.getLogger(AlertmanagerRelay.class);
   private static final int IN_ONE_POST = 100;
 
+  /** Without the tokens, so that their rotation does not forget which alerts were sent. */
+  private record Source(String integration, Poll poll, Optional<String> heartbeat) {}
+
   private final TasukiConfiguration configuration;
   private final ConfiguredClusters clusters;
+  private final Optional<SharedStore> store;
   private final AlertPosts posts;
-  private final ScheduledExecutorService readers;
+  private final RepeatedReads<Source> readers =
+      new RepeatedReads<>(Reader::new, source -> source.poll().every());
+  private final Map<Source, Text> problems = new ConcurrentHashMap<>();
 
   AlertmanagerRelay(
-      TasukiConfiguration configuration, Secrets secrets, ConfiguredClusters clusters) {
+      TasukiConfiguration configuration,
+      Secrets secrets,
+      ConfiguredClusters clusters,
+      PayloadStores payloads) {
     this.configuration = configuration;
     this.clusters = clusters;
+    this.store = payloads.store();
     this.posts = new AlertPosts(configuration, secrets);
-    this.readers =
-        Executors.newScheduledThreadPool(
-            configuration.alerts().size(), Thread.ofVirtual().factory());
   }
 
   @PostConstruct
   void begin() {
+    configuration.live().onChange(_ -> follow());
+    follow();
+  }
+
+  private synchronized void follow() {
+    List<Source> wanted = new ArrayList<>();
     for (Integration integration : configuration.alerts().values()) {
-      Optional<Poll> poll = integration.settings().poll().filter(this::isServedHere);
-      if (poll.isPresent()) {
-        var _ =
-            readers.scheduleWithFixedDelay(
-                new Reader(integration, poll.get()),
-                0,
-                poll.get().every().toMillis(),
-                TimeUnit.MILLISECONDS);
-      }
+      Optional<String> heartbeat =
+          integration.settings().heartbeat().map(AlertSettings.Heartbeat::alert);
+      integration
+          .settings()
+          .poll()
+          .filter(this::isServedHere)
+          .ifPresent(poll -> wanted.add(new Source(integration.name(), poll, heartbeat)));
     }
+    readers.keepOnly(wanted);
   }
 
   private boolean isServedHere(Poll poll) {
@@ -71,76 +88,103 @@ final class AlertmanagerRelay {
     return configuration.worker().pools().contains(pool.orElse(WorkerSettings.DEFAULT_POOL));
   }
 
+  /** For health; it asks nobody. */
+  public List<Diagnosis> problems() {
+    problems.keySet().removeIf(source -> !readers.isWanted(source));
+    return problems.entrySet().stream()
+        .map(one -> PollReport.diagnosis(one.getKey().integration(), one.getValue()))
+        .toList();
+  }
+
   @PreDestroy
   void end() {
-    readers.shutdownNow();
+    readers.close();
   }
 
   private final class Reader implements Runnable {
-    private final Integration integration;
+    private final Source source;
     private final Poll poll;
     private final PolledAlerts alerts;
     private Optional<String> service;
-    private String state = "";
+    private String said = "";
+    private Instant written = Instant.EPOCH;
 
-    Reader(Integration integration, Poll poll) {
-      this.integration = integration;
-      this.poll = poll;
-      this.alerts =
-          new PolledAlerts(integration.settings().heartbeat().map(AlertSettings.Heartbeat::alert));
+    Reader(Source source) {
+      this.source = source;
+      this.poll = source.poll();
+      this.alerts = new PolledAlerts(source.heartbeat());
       this.service = poll.service();
     }
 
     @Override
     public void run() {
+      Optional<Text> problem;
       try {
-        read();
+        problem = read();
       } catch (RuntimeException e) {
-        String which = service.map(one -> "the Alertmanager " + one).orElse("the Services");
+        String why = ShortText.of(Masks.over(String.valueOf(e.getMessage())), 300);
+        problem =
+            Optional.of(
+                service
+                    .map(one -> Text.of("poll.unreadable", one, poll.cluster(), why))
+                    .orElseGet(() -> Text.of("poll.no-services", poll.cluster(), why)));
         // It may have been renamed or moved.
         service = poll.service();
-        if (!readers.isShutdown()) {
-          report(
-              Level.WARN,
-              "cannot read %s of %s: %s"
-                  .formatted(
-                      which,
-                      poll.cluster(),
-                      ShortText.of(Masks.over(String.valueOf(e.getMessage())), 300)));
-        }
+      }
+      if (readers.isWanted(source)) {
+        report(problem);
       }
     }
 
-    private void read() {
+    /** Says why no alerts came. */
+    private Optional<Text> read() {
       AlertmanagerInCluster alertmanager =
           new AlertmanagerInCluster(clusters.of(poll.cluster(), Identity.READ));
       service = service.or(alertmanager::find);
       if (service.isEmpty()) {
-        report(
-            Level.WARN,
-            "finds no Alertmanager in %s; name its Service under poll.service, or let it post its alerts"
-                .formatted(poll.cluster()));
-        return;
+        return Optional.of(Text.of("poll.none", poll.cluster()));
       }
       List<ObjectNode> due = alerts.due(alertmanager.alerts(service.get()), Instant.now());
-      report(
-          Level.INFO, "reads the Alertmanager %s of %s".formatted(service.get(), poll.cluster()));
       for (List<ObjectNode> some : Lists.partition(due, IN_ONE_POST)) {
+        Integration integration = configuration.alerts().get(source.integration());
         String body = Json.write(Map.of("version", "4", "alerts", some));
-        if (!AlertPosts.isFinal(
-            posts.post(integration, poll.starter(), body, "alerts will be sent again"))) {
-          return;
+        if (integration == null
+            || !AlertPosts.isFinal(
+                posts.post(integration, poll.starter(), body, "alerts will be sent again"))) {
+          return Optional.of(Text.of("poll.not-taken", poll.cluster()));
         }
         alerts.delivered(some, Instant.now());
       }
+      return Optional.empty();
     }
 
-    /** Only when it has changed. */
-    private void report(Level level, String now) {
-      if (!now.equals(state)) {
-        LOG.atLevel(level).log(integration.name() + ": " + now);
+    private void report(Optional<Text> problem) {
+      problems.compute(source, (_, _) -> problem.orElse(null));
+      String state =
+          problem
+              .map(Text::english)
+              .orElseGet(
+                  () ->
+                      "reads the Alertmanager %s of %s"
+                          .formatted(service.orElse(""), poll.cluster()));
+      if (!state.equals(said)) {
+        LOG.atLevel(problem.isPresent() ? Level.WARN : Level.INFO)
+            .log(source.integration() + ": " + state);
+        said = state;
+        written = Instant.EPOCH;
       }
-      state = now;
+      Instant now = Instant.now();
+      // A payload store that is not mounted must stay missing.
+      if (now.isBefore(written.plus(PollReport.RENEWED))
+          || store.filter(SharedStore::present).isEmpty()) {
+        return;
+      }
+      try {
+        new PollReport(now, problem).write(store.orElseThrow(), source.integration());
+        written = now;
+      } catch (IOException | RuntimeException e) {
+        LOG.warn("{}: the starters cannot be told of it: {}", source.integration(), e.toString());
+      }
     }
   }
 }

@@ -12,11 +12,9 @@ import dev.tasuki.configuration.secret.Secrets;
 import io.micronaut.context.annotation.Context;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +30,9 @@ final class QueueRelay {
   private static final int PAUSE_SECONDS = 10;
 
   private final AlertPosts posts;
-  private final ScheduledExecutorService readers;
+  private final RepeatedReads<Integration> readers =
+      new RepeatedReads<>(
+          integration -> () -> read(integration), _ -> Duration.ofSeconds(PAUSE_SECONDS));
   private final TasukiConfiguration configuration;
 
   private final ConfiguredAccounts accounts;
@@ -48,28 +48,19 @@ final class QueueRelay {
     this.accounts = accounts;
     this.calls = calls;
     this.posts = new AlertPosts(configuration, secrets);
-    this.readers =
-        Executors.newScheduledThreadPool(
-            configuration.alerts().size(), Thread.ofVirtual().factory());
   }
 
   @PostConstruct
   void begin() {
-    for (Integration integration : configuration.alerts().values()) {
-      integration
-          .settings()
-          .queue()
-          .filter(this::served)
-          .ifPresent(
-              queue -> {
-                var _ =
-                    readers.scheduleWithFixedDelay(
-                        () -> read(integration, new AlertQueue(accounts, calls, queue)),
-                        0,
-                        PAUSE_SECONDS,
-                        TimeUnit.SECONDS);
-              });
-    }
+    configuration.live().onChange(_ -> follow());
+    follow();
+  }
+
+  private synchronized void follow() {
+    readers.keepOnly(
+        configuration.alerts().values().stream()
+            .filter(one -> one.settings().queue().filter(this::served).isPresent())
+            .toList());
   }
 
   private boolean served(SqsQueue queue) {
@@ -83,10 +74,12 @@ final class QueueRelay {
   }
 
   /** Reads until SQS or the starter fails. */
-  private void read(Integration integration, AlertQueue queue) {
+  private void read(Integration integration) {
+    AlertQueue queue =
+        new AlertQueue(accounts, calls, integration.settings().queue().orElseThrow());
     try {
       boolean failed = false;
-      while (!failed && !readers.isShutdown()) {
+      while (!failed && readers.isWanted(integration)) {
 
         var answers =
             queue.receive().stream()
@@ -110,7 +103,7 @@ final class QueueRelay {
         failed = !answers.stream().map(Map.Entry::getValue).allMatch(AlertPosts::isFinal);
       }
     } catch (RuntimeException e) {
-      if (!readers.isShutdown()) {
+      if (readers.isWanted(integration)) {
         LOG.warn(
             "the queue of {} cannot be read; next try in {} s: {}",
             integration.name(),
@@ -130,6 +123,6 @@ final class QueueRelay {
 
   @PreDestroy
   void end() {
-    readers.shutdownNow();
+    readers.close();
   }
 }

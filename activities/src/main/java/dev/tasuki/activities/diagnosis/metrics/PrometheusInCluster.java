@@ -8,7 +8,6 @@ import dev.tasuki.activities.outbound.SystemAnswer;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.util.ArrayList;
@@ -34,14 +33,6 @@ record PrometheusInCluster(KubernetesClient client) {
 
   private static final List<String> USUAL_NAMESPACES =
       List.of("monitoring", "prometheus", "observability");
-  private static final ResourceDefinitionContext SERVICE =
-      new ResourceDefinitionContext.Builder()
-          .withGroup("")
-          .withVersion("v1")
-          .withKind("Service")
-          .withPlural("services")
-          .withNamespaced(true)
-          .build();
 
   /** Each as NAMESPACE/NAME:PORT, the likeliest first. */
   List<String> candidates(String home) {
@@ -64,7 +55,7 @@ record PrometheusInCluster(KubernetesClient client) {
     try {
       new ObjectReads(client)
           .list(
-              SERVICE,
+              ObjectReads.SERVICE,
               new ObjectReads.Wanted(namespace, "", "", SERVICES),
               item -> address(new ApiObject(item)))
           .forEach(one -> one.ifPresent(into::add));

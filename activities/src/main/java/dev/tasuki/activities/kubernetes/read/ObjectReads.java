@@ -26,6 +26,15 @@ import java.util.function.Function;
  * is kept of them is in memory.
  */
 public final class ObjectReads {
+  public static final ResourceDefinitionContext SERVICE =
+      new ResourceDefinitionContext.Builder()
+          .withGroup("")
+          .withVersion("v1")
+          .withKind("Service")
+          .withPlural("services")
+          .withNamespaced(true)
+          .build();
+
   /** What an API server may send for one list. */
   static final long MOST_BYTES = 64L * 1024 * 1024;
 

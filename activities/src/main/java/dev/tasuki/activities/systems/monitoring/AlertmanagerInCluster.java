@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.activities.kubernetes.read.ObjectReads;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -15,20 +14,12 @@ public record AlertmanagerInCluster(KubernetesClient client) {
   private static final int SERVICES = 10_000;
   private static final int USUAL_PORT = 9093;
   private static final Pattern NAME = Pattern.compile("[-a-z0-9]*alertmanager[-a-z0-9]*");
-  private static final ResourceDefinitionContext SERVICE =
-      new ResourceDefinitionContext.Builder()
-          .withGroup("")
-          .withVersion("v1")
-          .withKind("Service")
-          .withPlural("services")
-          .withNamespaced(true)
-          .build();
 
   /** The likeliest one, as {@code NAMESPACE/NAME:PORT}. */
   public Optional<String> find() {
     return new ObjectReads(client)
             .list(
-                SERVICE,
+                ObjectReads.SERVICE,
                 new ObjectReads.Wanted("", "", "", SERVICES),
                 item -> address(new ApiObject(item)))
             .stream()

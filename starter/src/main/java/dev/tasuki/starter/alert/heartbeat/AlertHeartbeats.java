@@ -1,8 +1,10 @@
 package dev.tasuki.starter.alert.heartbeat;
 
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.notice.Notice;
@@ -25,11 +27,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,16 +48,24 @@ public final class AlertHeartbeats {
   /** A worker asks again after a minute without work. */
   private static final Duration BETWEEN_POLLS = Duration.ofSeconds(90);
 
-  private final Map<String, AlertSettings.Heartbeat> expected = new TreeMap<>();
-  private final Map<String, DeadMansSwitch> switches = new TreeMap<>();
+  /**
+   * @param since a sender could not reach a starter that did not expect it yet
+   */
+  private record Expected(
+      AlertSettings.Heartbeat heartbeat,
+      Instant since,
+      Optional<DeadMansSwitch> monitor,
+      AtomicBoolean silent) {}
+
+  private final TasukiConfiguration configuration;
+  private final Function<SecretReference, DeadMansSwitch> switchOf;
   private final Memories memories;
   private final Locale language;
   private final Clock clock;
-  private final Instant started;
   private final ScheduledExecutorService looking =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("tasuki-heartbeats").daemon().factory());
-  private final Map<String, Diagnosis> silent = new ConcurrentHashMap<>();
+  private volatile Map<String, Expected> expected = Map.of();
 
   AlertHeartbeats(
       TasukiConfiguration configuration,
@@ -65,46 +76,54 @@ public final class AlertHeartbeats {
     this.memories = memories;
     this.language = configuration.language();
     this.clock = clock;
-    this.started = clock.instant();
     Namespace namespace = new Namespace(stubs, configuration.temporal());
     BooleanSupplier workerPolls =
         () -> namespace.isPolledSince(TaskQueues.DEFAULT, clock.instant().minus(BETWEEN_POLLS));
-    configuration
-        .alerts()
-        .forEach(
-            (name, integration) ->
-                integration
-                    .settings()
-                    .heartbeat()
-                    .ifPresent(
-                        heartbeat -> {
-                          expected.put(name, heartbeat);
-                          heartbeat
-                              .ping()
-                              .ifPresent(
-                                  url ->
-                                      switches.put(
-                                          name,
-                                          new DeadMansSwitch(
-                                              () -> secrets.find(url),
-                                              Outbound.of(configuration, secrets),
-                                              workerPolls)));
-                        }));
+    this.configuration = configuration;
+    this.switchOf =
+        url ->
+            new DeadMansSwitch(
+                () -> secrets.find(url), Outbound.of(configuration, secrets), workerPolls);
+    follow();
+    configuration.live().onChange(_ -> follow());
   }
 
   @PostConstruct
   void begin() {
-    if (!expected.isEmpty()) {
-      var _ =
-          looking.scheduleWithFixedDelay(
-              this::look, OFTEN.toMillis(), OFTEN.toMillis(), TimeUnit.MILLISECONDS);
+    var _ =
+        looking.scheduleWithFixedDelay(
+            this::look, OFTEN.toMillis(), OFTEN.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** A heartbeat whose settings have changed is expected anew. */
+  private void follow() {
+    Map<String, Expected> before = expected;
+    Map<String, Expected> next = new TreeMap<>();
+    for (Integration integration : configuration.alerts().values()) {
+      integration
+          .settings()
+          .heartbeat()
+          .ifPresent(
+              heartbeat ->
+                  next.put(
+                      integration.name(),
+                      Optional.ofNullable(before.get(integration.name()))
+                          .filter(it -> it.heartbeat().equals(heartbeat))
+                          .orElseGet(
+                              () ->
+                                  new Expected(
+                                      heartbeat,
+                                      clock.instant(),
+                                      heartbeat.ping().map(switchOf),
+                                      new AtomicBoolean()))));
     }
+    expected = next;
   }
 
   /** Whether an alert is the heartbeat of its integration, and so starts nothing. */
   public boolean isHeartbeat(String integration, Alert alert) {
-    AlertSettings.Heartbeat heartbeat = expected.get(integration);
-    return heartbeat != null && heartbeat.alert().equals(alert.name());
+    Expected one = expected.get(integration);
+    return one != null && one.heartbeat().alert().equals(alert.name());
   }
 
   /**
@@ -113,24 +132,31 @@ public final class AlertHeartbeats {
    * @throws RunbookException {@code TEMPORAL_UNREACHABLE}
    */
   public void take(String integration, List<Alert> alerts) {
-    AlertSettings.Heartbeat heartbeat = expected.get(integration);
-    if (heartbeat != null
+    Expected one = expected.get(integration);
+    if (one != null
         && alerts.stream()
             .anyMatch(
                 alert ->
                     isHeartbeat(integration, alert) && alert.status() == Alert.Status.FIRING)) {
-      memories.heard(integration, heartbeat.within());
-      silent.remove(integration);
-      Optional.ofNullable(switches.get(integration)).ifPresent(DeadMansSwitch::pingSoon);
+      memories.heard(integration, one.heartbeat().within());
+      one.silent().set(false);
+      one.monitor().ifPresent(DeadMansSwitch::pingSoon);
     }
   }
 
   /** For health; it asks nobody. */
   public List<Diagnosis> problems() {
-    List<Diagnosis> problems = new ArrayList<>(silent.values());
-    switches.forEach(
+    List<Diagnosis> problems = new ArrayList<>();
+    expected.forEach(
+        (name, it) -> {
+          if (it.silent().get()) {
+            problems.add(silence(name, it.heartbeat()));
+          }
+        });
+    expected.forEach(
         (name, it) ->
-            it.problem()
+            it.monitor()
+                .flatMap(DeadMansSwitch::problem)
                 .ifPresent(
                     why ->
                         problems.add(
@@ -141,11 +167,29 @@ public final class AlertHeartbeats {
     return problems;
   }
 
+  /** For each heartbeat that is overdue, a sentence that says so. */
+  public List<Text> silent() {
+    return expected.entrySet().stream()
+        .filter(it -> it.getValue().silent().get())
+        .map(it -> why(it.getKey(), it.getValue().heartbeat()))
+        .toList();
+  }
+
+  private static Text why(String name, AlertSettings.Heartbeat heartbeat) {
+    return Text.of(
+        "heartbeat.silent", heartbeat.alert(), name, DurationText.write(heartbeat.within()));
+  }
+
+  private static Diagnosis silence(String name, AlertSettings.Heartbeat heartbeat) {
+    return Diagnosis.degraded(
+        part(name), why(name, heartbeat).english(), Text.of("heartbeat.silent.fix").english());
+  }
+
   private void look() {
     expected.forEach(
-        (name, heartbeat) -> {
+        (name, one) -> {
           try {
-            look(name, heartbeat);
+            look(name, one);
           } catch (RuntimeException e) {
             LOG.debug(
                 "the heartbeat of {} cannot be looked up; health reports Temporal itself", name, e);
@@ -153,23 +197,18 @@ public final class AlertHeartbeats {
         });
   }
 
-  private void look(String name, AlertSettings.Heartbeat heartbeat) {
-    // A sender could not reach a starter that was not there.
+  private void look(String name, Expected one) {
+    AlertSettings.Heartbeat heartbeat = one.heartbeat();
     Optional<Instant> overdue =
-        clock.instant().isBefore(started.plus(heartbeat.within()))
+        clock.instant().isBefore(one.since().plus(heartbeat.within()))
             ? Optional.empty()
             : memories.overdueSince(name, heartbeat.within());
     if (overdue.isEmpty()) {
-      silent.remove(name);
+      one.silent().set(false);
       return;
     }
-    Text why =
-        Text.of(
-            "heartbeat.silent", heartbeat.alert(), name, DurationText.write(heartbeat.within()));
-    Diagnosis problem =
-        Diagnosis.degraded(part(name), why.english(), Text.of("heartbeat.silent.fix").english());
-    if (silent.put(name, problem) == null) {
-      LOG.warn("{}", problem.line());
+    if (!one.silent().getAndSet(true)) {
+      LOG.warn("{}", silence(name, heartbeat).line());
     }
     memories.tell(
         new Notice(
@@ -177,7 +216,7 @@ public final class AlertHeartbeats {
             heartbeat.alert(),
             "",
             Optional.empty(),
-            why.in(language),
+            why(name, heartbeat).in(language),
             "tasuki alerts"),
         List.of("silence", name, overdue.get().toString()));
   }

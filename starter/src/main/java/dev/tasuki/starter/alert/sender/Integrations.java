@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,10 +27,10 @@ public final class Integrations {
   private static final Logger LOG = LoggerFactory.getLogger(Integrations.class);
   private static final String BASIC = "basic ";
 
-  private final SortedMap<String, Integration> integrations;
+  private final Supplier<SortedMap<String, Integration>> integrations;
   private final Secrets secrets;
 
-  public Integrations(SortedMap<String, Integration> integrations, Secrets secrets) {
+  public Integrations(Supplier<SortedMap<String, Integration>> integrations, Secrets secrets) {
     this.integrations = integrations;
     this.secrets = secrets;
   }
@@ -43,7 +44,7 @@ public final class Integrations {
    *     token is wrong
    */
   public Integration admit(String name, Map<String, String> headers) {
-    Integration integration = integrations.get(name);
+    Integration integration = integrations.get().get(name);
     if (integration == null || !admits(integration, headers)) {
       throw new RunbookException(
           RunbookError.UNAUTHENTICATED, Text.of("no-integration-with", Bounded.line(name, 100)));

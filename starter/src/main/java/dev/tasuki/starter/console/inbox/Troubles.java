@@ -22,7 +22,10 @@ public record Troubles(
 
   /** Whether every part was read, and nothing is broken. A temporary measure is not a failure. */
   public boolean calm() {
-    return failures.value().filter(it -> it.failures().isEmpty() && !it.cut()).isPresent()
+    return failures
+            .value()
+            .filter(it -> it.failures().isEmpty() && !it.cut() && it.unheard().isEmpty())
+            .isPresent()
         && incidents.value().filter(List::isEmpty).isPresent()
         && pauses.value().filter(List::isEmpty).isPresent();
   }

@@ -74,6 +74,9 @@ record BrokenNow(
     List<OpenFailure> all = found.failures();
     List<Block> blocks = new ArrayList<>();
     blocks.add(Block.Header.of(visit.text("home.failures", all.size() + (found.cut() ? "+" : ""))));
+    found.unheard().stream()
+        .limit(MOST_FAILURES)
+        .forEach(why -> blocks.add(Block.Context.of(SlackText.said(why, LONGEST))));
     for (OpenFailure failure : all.stream().limit(MOST_FAILURES).toList()) {
       blocks.add(
           HomeDialog.row(

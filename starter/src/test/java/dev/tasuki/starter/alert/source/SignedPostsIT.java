@@ -198,7 +198,8 @@ final class SignedPostsIT {
 
   private static Integrations behind(Integration integration, String secret) {
     return new Integrations(
-        new TreeMap<>(Map.of("in", integration)), Secrets.of(Map.of("OLD", "old", "NEW", secret)));
+        () -> new TreeMap<>(Map.of("in", integration)),
+        Secrets.of(Map.of("OLD", "old", "NEW", secret)));
   }
 
   @ParameterizedTest
