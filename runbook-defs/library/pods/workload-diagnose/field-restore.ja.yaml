@@ -15,8 +15,8 @@ form.text: ${params.object} の ${params.field} に設定する値は候補で�
 form.fields.value: 設定する値（JSON）
 selected.title: リクエストの送り先になる Pod を取得
 put.gate: >-
-  ${params.object} の${vars.labels != "" ? "リクエストを " + vars.labels + " の Pod に送りますか" :
-  " " + params.field + " を " + listed(params.from, "未設定") + " から " + listed(vars.to, "未設定") + " に変更しますか"}？${vars.restart ?
+  ${vars.labels != "" ? "" + params.object + " のリクエストを " + vars.labels + " の Pod に送りますか？" :
+  "" + params.object + " の " + params.field + " を " + listed(params.from, "未設定") + " から " + listed(vars.to, "未設定") + " に変更しますか？"}${vars.restart ?
   "その後、次の Pod を再起動します: " + params.workload + "。" : ""}${vars.labels == "" ? "" : "このラベルを持つ Ready の Pod の数: " +
   steps.selected.ready.optMap(n, string(n)).orValue("不明") + "。すべてのリクエストが一斉に切り替わる点にリスクがあります。"}
 configMap.title: ConfigMap を変更

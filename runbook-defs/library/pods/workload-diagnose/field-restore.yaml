@@ -52,8 +52,8 @@ steps:
     title: Change ${params.object}
     lock: workload/${vars.home}/${listed(params.workload, params.object)}
     gate: >-
-      ${vars.labels != "" ? "Send the requests of " + params.object + " to the pods with " + vars.labels :
-      "Change " + params.field + " of " + params.object + " from " + listed(params.from, "no value") + " to " + listed(vars.to, "no value")}?${vars.restart ?
+      ${vars.labels != "" ? "Send the requests of " + params.object + " to the pods with " + vars.labels + "?" :
+      "In " + params.object + ", change " + params.field + " from " + listed(params.from, "no value") + " to " + listed(vars.to, "no value") + "?"}${vars.restart ?
       " These pods are then restarted: " + params.workload + "." : ""}${vars.labels == "" ? "" : " Ready pods with these labels: " +
       steps.selected.ready.optMap(n, string(n)).orValue("not known") + ". The risk is that all requests switch at once."}
     steps:                                # one for each kind, since permissions depend on it

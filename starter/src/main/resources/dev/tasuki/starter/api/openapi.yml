@@ -1581,6 +1581,7 @@ components:
       properties:
         failures: { type: array, items: { $ref: "#/components/schemas/Failure" } }
         cut: { type: boolean }
+        unheard: { type: array, items: { type: string } }
     FindingSeries:
       type: object
       properties:
