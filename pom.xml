@@ -46,6 +46,8 @@
     <micronaut.version>4.10.17</micronaut.version>
     <temporal.version>1.38.0</temporal.version>
     <aws.version>2.40.2</aws.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <jte.version>3.2.1</jte.version>
     <jmespath.version>0.6.0</jmespath.version>
     <fabric8.version>7.8.0</fabric8.version>
@@ -130,6 +132,13 @@
         <groupId>io.temporal</groupId>
         <artifactId>temporal-bom</artifactId>
         <version>${temporal.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry</groupId>
+        <artifactId>opentelemetry-bom</artifactId>
+        <version>${opentelemetry.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -381,6 +390,11 @@
         <groupId>org.java-websocket</groupId>
         <artifactId>Java-WebSocket</artifactId>
         <version>${java-websocket.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.opentelemetry.proto</groupId>
+        <artifactId>opentelemetry-proto</artifactId>
+        <version>${opentelemetry-proto.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

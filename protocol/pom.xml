@@ -16,6 +16,12 @@
       <groupId>dev.tasuki</groupId>
       <artifactId>runbook-defs</artifactId>
     </dependency>
+    <!-- For the logs of worker and starter, which bring it along. -->
+    <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>dev.tasuki</groupId>
       <artifactId>testing</artifactId>

@@ -235,7 +235,8 @@ public final class ConfigurationReader {
                 .flatMap(console -> console),
             in.section(
                 "masking",
-                masking -> masking.values("patterns", ConfigurationReader::maskedPattern)));
+                masking -> masking.values("patterns", ConfigurationReader::maskedPattern)),
+            in.section("telemetry", TelemetrySettings::read));
 
     OnCallScheduleReader.checkSystems(people, read.systems(), in);
     if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {

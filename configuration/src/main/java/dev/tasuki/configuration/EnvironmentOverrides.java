@@ -102,6 +102,8 @@ final class EnvironmentOverrides {
           "storms.cooldown",
           "storms.loop-after",
           "storms.settle",
+          "telemetry.logs",
+          "telemetry.traces.endpoint",
           "worker.host",
           "worker.management-port",
           "worker.pools[]",

@@ -84,7 +84,8 @@ public record TasukiConfiguration(
     ProbeSettings probes,
     OutboundSettings outbound,
     Optional<ConsoleSettings> console,
-    List<String> maskedPatterns) {
+    List<String> maskedPatterns,
+    TelemetrySettings telemetry) {
   public TasukiConfiguration {
     runbooks = List.copyOf(runbooks);
     maskedPatterns = List.copyOf(maskedPatterns);

@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.journal.bundle.EvidenceBundle;
 import dev.tasuki.runs.signed.ApprovalReference;
 import dev.tasuki.runs.view.RunView;
@@ -11,11 +12,18 @@ import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.SandboxOptions;
 import dev.tasuki.sandbox.fake.Barrier;
 import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.values.json.Json;
+import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -32,10 +40,16 @@ final class MainJobIT {
   private Path folder;
 
   private Sandbox sandbox;
+  @AutoClose private TraceReceiver traces;
 
   @BeforeEach
-  void start() {
-    sandbox = Sandbox.start(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+  void start() throws IOException {
+    traces = new TraceReceiver();
+    String telemetry = traces.settings(folder);
+    sandbox =
+        Sandbox.prepare(SandboxOptions.quiet(SharedSandbox.home(), folder.resolve("sandbox")));
+    sandbox.configure(text -> text + telemetry);
+    sandbox.startApplications();
   }
 
   /** Killed, they do not spend half a minute on archives of classes that no test here needs. */
@@ -76,6 +90,45 @@ final class MainJobIT {
         .contains("from its start to its end", "decisions were signed");
     assertThat(new String(EvidenceBundle.read(evidence).parts().get("entries.jsonl"), UTF_8))
         .containsPattern("\"kind\":\"intent\".*hanako.*" + asked.digest());
+    assertItIsInTheTeamsTools(run);
+  }
+
+  private void assertItIsInTheTeamsTools(String run) throws IOException {
+    List<Span> path = traces.awaitPathToAChange();
+    assertThat(path)
+        .extracting(Span::getName)
+        .startsWith("alert KubeNodeNotReady", "node-replace")
+        .endsWith("kubernetes.cordon");
+    assertThat(path.get(1).getEventsList())
+        .extracting(Span.Event::getName)
+        .containsExactly("approve");
+
+    List<JsonNode> lines =
+        Files.readAllLines(sandbox.folder().resolve("logs/worker.log")).stream()
+            .filter(line -> line.contains(run))
+            .map(line -> Json.read(line, JsonNode.class))
+            .toList();
+    assertThat(lines)
+        .anyMatch(
+            line ->
+                line.path("message")
+                        .asText()
+                        .startsWith("kubernetes.cordon at " + line.path("step").asText() + " of")
+                    && line.path("run").asText().equals(run)
+                    && line.path("target").asText().equals("prod-a"));
+    assertThat(lines)
+        .extracting(line -> line.path("trace_id").asText())
+        .contains(HexFormat.of().formatHex(path.getFirst().getTraceId().toByteArray()));
+
+    try (InputStream metrics =
+        URI.create("http://127.0.0.1:" + sandbox.ports().workerManagement() + "/metrics")
+            .toURL()
+            .openStream()) {
+      assertThat(new String(metrics.readAllBytes(), UTF_8).lines())
+          .contains(
+              "tasuki_alert_to_approval_seconds_count 1",
+              "tasuki_alert_to_recovery_seconds_count 1");
+    }
   }
 
   private static String tasuki(String... arguments) {

@@ -9,7 +9,10 @@ import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.incidents.model.RestrictedIds;
+import dev.tasuki.protocol.telemetry.JsonLogs;
+import dev.tasuki.values.json.Json;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,6 +66,19 @@ final class RestrictedLogsTest {
               line -> assertThat(line).isEqualTo("java.lang.IllegalStateException: " + id),
               line -> assertThat(line).matches("[0-9]{4}-\\S+ ERROR \\S+ on its thread"));
     }
+
+    JsonLogs.use(context, module);
+    RESTRICTED.forEach(id -> assertThat(logged(log, work, id)).as(id).isEmpty());
+    for (String id : OTHERS) {
+      assertThat(logged(log, work, id).lines().map(line -> Json.read(line, JsonNode.class)))
+          .satisfiesExactly(
+              line -> assertThat(line.path("message").asText()).isEqualTo("in\ta message: " + id),
+              line -> assertThat(line.path("exception").asText()).contains(id),
+              line ->
+                  assertThat(line.path(work.replace("WorkflowId", "run")).asText()).isEqualTo(id));
+    }
+    log.warn("WorkflowType='tasuki-incident'\nhush", new IllegalStateException("hush"));
+    assertThat(written.toString(UTF_8)).contains("WorkflowType").doesNotContain("hush");
   }
 
   private String logged(Logger log, String work, String id) {

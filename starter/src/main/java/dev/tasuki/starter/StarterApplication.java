@@ -8,6 +8,7 @@ import dev.tasuki.configuration.reload.ConfigurationWatch;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.telemetry.JsonLogs;
 import dev.tasuki.runbook.library.FileWatch;
 import dev.tasuki.starter.library.LibraryRunbooks;
 import dev.tasuki.starter.library.Runbooks;
@@ -63,6 +64,9 @@ public final class StarterApplication {
 
   /** Its exit code, once it was told to end or cannot start. */
   static int run(TasukiConfiguration configuration) throws InterruptedException {
+    if (configuration.telemetry().jsonLogs()) {
+      JsonLogs.use(LoggerFactory.getILoggerFactory(), "tasuki-starter");
+    }
     Masks.useOwnPatterns(configuration.maskedPatterns());
     CountDownLatch told = new CountDownLatch(1);
     CountDownLatch closed = new CountDownLatch(1);

@@ -185,6 +185,7 @@ final class LostDatabaseTest {
         it.probes(),
         it.outbound(),
         it.console(),
-        it.maskedPatterns());
+        it.maskedPatterns(),
+        it.telemetry());
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.configuration.EvidenceSettings;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Slack;
+import dev.tasuki.configuration.TelemetrySettings;
 import dev.tasuki.configuration.WorkerSettings;
 import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.incident.IncidentSettings;
@@ -350,7 +351,8 @@ final class StarterFixture implements AutoCloseable {
         ProbeSettings.NONE,
         OutboundSettings.UNSET,
         Optional.empty(),
-        List.of());
+        List.of(),
+        TelemetrySettings.NONE);
   }
 
   static Keys keys() {

@@ -8,6 +8,7 @@ import dev.tasuki.configuration.reload.ConfigurationWatch;
 import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.telemetry.JsonLogs;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.values.message.TerminalLanguage;
 import io.micronaut.context.ApplicationContext;
@@ -70,6 +71,9 @@ public final class WorkerApplication {
     } catch (RunbookException e) {
       err.println("tasuki worker: " + e.error().id() + ": " + e.getMessage());
       return WRONG_USAGE;
+    }
+    if (loaded.configuration().get().telemetry().jsonLogs()) {
+      JsonLogs.use(LoggerFactory.getILoggerFactory(), "tasuki-worker");
     }
     Masks.useOwnPatterns(loaded.configuration().get().maskedPatterns());
     Optional<ApplicationContext> context =

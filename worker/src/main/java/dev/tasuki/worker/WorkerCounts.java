@@ -4,10 +4,13 @@ import dev.tasuki.activities.dispatch.EngineActivity;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.runs.view.RunView;
+import dev.tasuki.worker.telemetry.EndedRuns;
 import dev.tasuki.workflows.run.RunWatcher;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.inject.Singleton;
+import java.util.function.Supplier;
 
 /**
  * What this worker counts for operators. Every series is there from the beginning: the first lost
@@ -19,8 +22,10 @@ final class WorkerCounts implements RunWatcher {
   private static final String FAILED = "failed";
 
   private final MeterRegistry meters;
+  private final EndedRuns endedRuns;
 
-  WorkerCounts(MeterRegistry meters) {
+  WorkerCounts(MeterRegistry meters, EndedRuns endedRuns) {
+    this.endedRuns = endedRuns;
     this.meters = meters;
     StandardCatalogue.get().all().stream()
         .map(contract -> system(contract.name()))
@@ -72,7 +77,8 @@ final class WorkerCounts implements RunWatcher {
   }
 
   @Override
-  public void ended(RunState outcome) {
+  public void ended(RunState outcome, Supplier<RunView> run) {
+    endedRuns.report(run.get());
     over(outcome).increment();
   }
 

@@ -20,6 +20,7 @@ import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.SignedEntries;
+import dev.tasuki.protocol.telemetry.LogFields;
 import dev.tasuki.record.Mode;
 import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.runs.payload.PayloadStore;
@@ -152,7 +153,16 @@ public final class ActionActivity implements DynamicActivity {
     }
   }
 
-  private <I extends Record, O> Object run(
+  private Object run(
+      ActionHandler<?, ?> handler, String name, ActivityExecutionContext context, ActionCall call) {
+    try (LogFields _ =
+        LogFields.ofRun(call.run().workflowId(), call.run().runbook(), call.target())
+            .atStep(call.step())) {
+      return checkAndRun(handler, name, context, call);
+    }
+  }
+
+  private <I extends Record, O> Object checkAndRun(
       ActionHandler<I, O> handler, String name, ActivityExecutionContext context, ActionCall call) {
     AnswerOffload offload = offload(context);
     boolean changes =
@@ -196,6 +206,14 @@ public final class ActionActivity implements DynamicActivity {
         }
         ActionAnswer answer = act(handler, input, attempt).audited(attempt.auditIds());
         record.answered(answer);
+        if (changes) {
+          LOG.info(
+              "{} at {} of {} {}",
+              name,
+              call.step(),
+              call.run().workflowId(),
+              answer.changed() ? "has made its change" : "had nothing to change");
+        }
         return attempt.sent() ? offload.readyAfterChange(answer, attempt) : offload.ready(answer);
       } catch (RuntimeException e) {
         throw record.failed(

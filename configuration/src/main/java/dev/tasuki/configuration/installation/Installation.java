@@ -69,10 +69,6 @@ public final class Installation {
     if (program != Program.DIAGNOSE) {
       requireWhole();
     }
-    Path ahead = home.resolve("lib/diagnose.aot");
-    if (program == Program.DIAGNOSE && Files.exists(ahead)) {
-      return List.of("-XX:AOTCache=" + ahead);
-    }
     return ClassArchive.options(archive(program, environment), classPath(program.module()));
   }
 

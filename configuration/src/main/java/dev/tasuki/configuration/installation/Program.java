@@ -34,7 +34,7 @@ public enum Program {
     return module;
   }
 
-  String mainClass() {
+  public String mainClass() {
     return mainClass;
   }
 }

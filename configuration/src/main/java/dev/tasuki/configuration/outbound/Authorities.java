@@ -106,7 +106,7 @@ public final class Authorities {
     return context(trust).getSocketFactory();
   }
 
-  static SSLContext context(X509TrustManager trust) {
+  public static SSLContext context(X509TrustManager trust) {
     try {
       SSLContext tls = SSLContext.getInstance("TLS");
       tls.init(null, new TrustManager[] {trust}, null);

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the {@code requests} of a system of kind {@code http}. */
-final class RequestsReader {
+public final class RequestsReader {
   private static final Duration SHORTEST_WINDOW = Duration.ofMinutes(10);
   private static final ValueForm<String> METHOD =
       ValueForm.oneOf(DeclaredRequest.METHODS, "method", "methods");
@@ -138,7 +138,7 @@ final class RequestsReader {
   }
 
   /** The name of a header that leaves the request where it is. */
-  static Optional<String> header(Scalar value, Binder in) {
+  public static Optional<String> header(Scalar value, Binder in) {
     if (ROUTING.matcher(value.text().replace('_', '-')).matches()) {
       in.refuse(
           value.place(),

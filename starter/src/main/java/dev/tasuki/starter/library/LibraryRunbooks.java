@@ -3,18 +3,23 @@ package dev.tasuki.starter.library;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.reload.LiveSettings;
+import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runbook.library.FileWatch;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
+import dev.tasuki.values.problem.Severity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -244,12 +249,24 @@ public final class LibraryRunbooks implements Runbooks, AutoCloseable {
     }
   }
 
+  /** A team with one approver would get the same warning for every gate. */
+  private static List<Problem> withoutRepeats(List<Problem> problems) {
+    Set<String> warned = new HashSet<>();
+    return problems.stream()
+        .filter(
+            one ->
+                one.code() != RunbookError.GATE_UNPASSABLE
+                    || one.severity() == Severity.ERROR
+                    || warned.add(one.message()))
+        .toList();
+  }
+
   private static RunbookSnapshot read(Supplier<Library> from, Locale language) {
     Library library = from.get();
     if (!library.problems().isEmpty()) {
       LOG.warn(
           "runbooks have problems; those with errors are not loaded:\n{}",
-          ProblemRenderer.text(library.problems(), library.sources()));
+          ProblemRenderer.text(withoutRepeats(library.problems()), library.sources()));
     }
     RunbookSnapshot snapshot = RunbookSnapshot.of(library, language);
     LOG.info(

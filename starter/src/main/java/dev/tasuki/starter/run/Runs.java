@@ -11,6 +11,7 @@ import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.protocol.telemetry.LogFields;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.RunbookDefinition;
@@ -53,10 +54,14 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /** Starts, finds, lists and shows runs. */
 public final class Runs {
+  private static final Logger LOG = LoggerFactory.getLogger(Runs.class);
+
   private static final int REASON = 1_000;
 
   private final Runbooks runbooks;
@@ -216,6 +221,11 @@ public final class Runs {
                   RunOptions.of(definition, record, attributes, language),
                   new RunInput(signed, pinned, announce && !start.quiet(), tags));
             });
+    if (started.fresh()) {
+      try (LogFields _ = LogFields.ofRun(start.id(), definition.id(), start.target())) {
+        LOG.info("{} was started by {}", start.id(), start.requester().name());
+      }
+    }
     return new StartAnswer(
         record.workflowId(),
         !started.fresh(),

@@ -166,6 +166,10 @@ final class WorkerParts implements AutoCloseable {
           system.targets().isEmpty() ? checkup : served(checkup.part(), poolOf(system), checkup));
     }
     all.addAll(seldomCalled(ways));
+    configuration
+        .telemetry()
+        .traces()
+        .ifPresent(to -> all.add(ways.reach("telemetry.traces", to.url())));
     configuration.people().duty().values().stream()
         .filter(schedule -> schedule.pagerDuty().isPresent())
         .map(

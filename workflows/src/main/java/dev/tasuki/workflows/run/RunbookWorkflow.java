@@ -188,7 +188,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
     }
     RunOutcome end = outcome.orElseThrow();
     if (!WorkflowUnsafe.isReplaying()) {
-      watcher.ended(end.outcome());
+      watcher.ended(end.outcome(), interpreter()::view);
     }
     if (end.outcome() == RunState.FAILED) {
       throw ApplicationFailure.newNonRetryableFailure(end.message(), end.outcome().word(), end);
