@@ -28,10 +28,11 @@ import java.util.function.Predicate;
 
 /**
  * {@code demo [--scenario NAME] [--unattended] [--keep] [--state FOLDER] [--real]}, {@code up
- * [--state FOLDER] [--real] [--aws FILE] [--runbooks FOLDER]}, {@code up --scenario NAME} and
- * {@code tools [--kubernetes]}; {@code --real} is for a real Kubernetes control plane, and {@code
- * --containers} in its place for real nodes too. It needs the system property {@code tasuki.home}
- * or the variable {@code TASUKI_HOME}: the checkout, built, or what the archive unpacks to.
+ * [--state FOLDER] [--real] [--aws FILE] [--runbooks FOLDER] [--settings FILE]}, {@code up
+ * --scenario NAME} and {@code tools [--kubernetes]}; {@code --real} is for a real Kubernetes
+ * control plane, and {@code --containers} in its place for real nodes too. It needs the system
+ * property {@code tasuki.home} or the variable {@code TASUKI_HOME}: the checkout, built, or what
+ * the archive unpacks to.
  *
  * <p>Ends with 0 when everything held, 1 when something did not, 2 on wrong usage, 3 when something
  * that is needed is missing.
@@ -96,6 +97,8 @@ public final class DemoApplication {
         takePath(rest, "--state")
             .orElse(Installation.at(home).sandboxes(environment).resolve(command));
     Optional<Path> aws = command.equals("up") ? takePath(rest, "--aws") : Optional.empty();
+    Optional<Path> settings =
+        command.equals("up") ? takePath(rest, "--settings") : Optional.empty();
     List<Path> folders = new ArrayList<>();
     while (command.equals("up")
         && rest.contains("--runbooks")
@@ -121,7 +124,7 @@ public final class DemoApplication {
       case "up" ->
           scenario.isPresent()
               ? bringAbout(scenario.get(), state)
-              : up(state, cluster, aws.map(this::scenario), folders);
+              : up(state, cluster, aws.map(this::scenario), folders, settings);
       case "tools" -> tools(rest.contains("--kubernetes"));
       default -> usage();
     };
@@ -250,10 +253,14 @@ public final class DemoApplication {
   }
 
   private int up(
-      Path state, SandboxOptions.Cluster cluster, Optional<AwsScenario> aws, List<Path> folders) {
+      Path state,
+      SandboxOptions.Cluster cluster,
+      Optional<AwsScenario> aws,
+      List<Path> folders,
+      Optional<Path> settings) {
     try {
       tellWhenStopped();
-      new UpSession(screen, options(state).on(cluster)).run(folders, aws, this::links);
+      new UpSession(screen, options(state).on(cluster)).run(folders, settings, aws, this::links);
       return 0;
     } catch (IOException | IllegalStateException e) {
       screen.line(messages.text("up.failed", String.valueOf(e.getMessage())));

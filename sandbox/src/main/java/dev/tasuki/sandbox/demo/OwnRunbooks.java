@@ -7,7 +7,9 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.library.FileWatch;
 import dev.tasuki.runbook.library.Library;
+import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.sandbox.scenario.OpenSandbox;
+import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
 import dev.tasuki.values.problem.Problems;
@@ -18,12 +20,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** The folders of {@code up --runbooks}: gives their groups members, and tells their problems. */
+/**
+ * The files of {@code up --runbooks} and {@code --settings}: gives their groups members, and tells
+ * their problems.
+ */
 final class OwnRunbooks {
   private static final Pattern GROUP = Pattern.compile("[\"'](@(?!owner\\b)[a-z][-a-z0-9]*)[\"']");
 
@@ -31,11 +38,15 @@ final class OwnRunbooks {
   private final List<Path> folders;
   private final Screen screen;
   private final FileWatch watch;
+  private final Optional<OwnSettings> settings;
+  private Optional<OwnSettings.Sections> inForce = Optional.empty();
 
   /** A group stays, since an open run may name it. */
   private final SortedSet<String> groups = new TreeSet<>();
 
-  OwnRunbooks(OpenSandbox open, List<Path> folders, Screen screen) throws IOException {
+  OwnRunbooks(OpenSandbox open, List<Path> folders, Optional<OwnSettings> settings, Screen screen)
+      throws IOException {
+    this.settings = settings;
     this.open = open;
     this.folders = folders;
     this.screen = screen;
@@ -43,8 +54,13 @@ final class OwnRunbooks {
   }
 
   void loadIfChanged() throws IOException {
-    if (watch.changed().isPresent()) {
-      load();
+    if (watch.changed().isPresent() || settings.filter(OwnSettings::hasChanged).isPresent()) {
+      try {
+        load();
+      } catch (RunbookException e) {
+        screen.out().println(e.getMessage());
+        screen.line(screen.messages().text("up.settings.refused"));
+      }
     }
   }
 
@@ -56,23 +72,56 @@ final class OwnRunbooks {
         Library.read(folders, unreadable).stream()
             .filter(file -> !file.file().endsWith(".test.yaml"))
             .toList();
-    files.stream()
-        .flatMap(file -> GROUP.matcher(file.content()).results())
+    Optional<OwnSettings.Sections> wanted = settings.map(it -> it.read(screen.language()));
+    Stream.concat(
+            files.stream().map(SourceText::content),
+            wanted.map(it -> it.taken().toString()).stream())
+        .flatMap(text -> GROUP.matcher(text).results())
         .forEach(found -> groups.add(found.group(1)));
-    open.configure(List.copyOf(groups));
+    configure(wanted);
     Loaded loaded = ConfigurationReader.read(open.sandbox().configuration(), new TreeMap<>());
     if (loaded.configuration().isEmpty()) {
+      configure(inForce);
       throw new RunbookException(
           RunbookError.CONFIGURATION_INVALID, "\n" + loaded.text(screen.language()));
     }
-    if (folders.isEmpty()) {
+    if (wanted.isPresent() && !wanted.equals(inForce)) {
+      apply(wanted.get());
+    }
+    if (folders.isEmpty() && settings.isEmpty()) {
       return;
     }
     List<Problem> problems = new ArrayList<>(unreadable.sorted());
     problems.addAll(
         Library.check(files, List.of(), StandardCatalogue.get(), loaded.configuration()));
-    screen.out().print(ProblemRenderer.text(problems, new SourceTexts(files), screen.language()));
+    SourceTexts sources =
+        new SourceTexts(Stream.concat(files.stream(), loaded.source().stream()).toList());
+    screen.out().print(ProblemRenderer.text(problems, sources, screen.language()));
     boolean sound = problems.stream().noneMatch(problem -> problem.severity() == Severity.ERROR);
-    screen.line(screen.messages().text(sound ? "up.loaded" : "up.left-out", files.size()));
+    if (!sound || !folders.isEmpty()) {
+      screen.line(screen.messages().text(sound ? "up.loaded" : "up.left-out", files.size()));
+    }
+  }
+
+  private void configure(Optional<OwnSettings.Sections> own) throws IOException {
+    open.configure(List.copyOf(groups), all -> own.map(it -> it.over(all)).orElse(all));
+  }
+
+  private void apply(OwnSettings.Sections wanted) throws IOException {
+    Messages texts = screen.messages();
+    if (inForce.filter(it -> !it.needingARestart().equals(wanted.needingARestart())).isPresent()) {
+      screen.line(texts.text("up.settings.restart"));
+      open.restartApplications();
+    }
+    inForce = Optional.of(wanted);
+    screen.line(texts.text("up.settings", settings.orElseThrow().file()));
+    if (!wanted.ignored().isEmpty()) {
+      screen.line(
+          texts.text(
+              "up.settings.ignored", TerminalText.line(String.join(", ", wanted.ignored()))));
+    }
+    if (!wanted.systems().isEmpty()) {
+      screen.line(texts.text("up.settings.real", String.join(", ", wanted.systems())));
+    }
   }
 }

@@ -39,10 +39,14 @@ final class UpSession {
    *
    * @param links tells the addresses of its parts
    */
-  void run(List<Path> folders, Optional<AwsScenario> aws, Consumer<Sandbox> links)
+  void run(
+      List<Path> folders,
+      Optional<Path> settings,
+      Optional<AwsScenario> aws,
+      Consumer<Sandbox> links)
       throws IOException {
     try (OpenSandbox open = new OpenSandbox(options, folders)) {
-      OwnRunbooks own = new OwnRunbooks(open, folders, screen);
+      OwnRunbooks own = new OwnRunbooks(open, folders, settings.map(OwnSettings::new), screen);
       own.load();
       options
           .progress()

@@ -77,6 +77,12 @@ public final class OpenSandbox implements AutoCloseable {
     scenarios.startApplications();
   }
 
+  /** With the configuration as it is now. Open runs continue. */
+  public synchronized void restartApplications() {
+    sandbox().endApplications();
+    sandbox().startApplications();
+  }
+
   private ObjectNode adjusted(ObjectNode all, Collection<String> groups) {
     try {
       all.withObject("/people/groups").remove("@drill-organisers");

@@ -88,7 +88,7 @@ public final class ScenarioFiles {
     return parse(name, yaml, (node, _) -> Optional.of(tree(node)));
   }
 
-  private static JsonNode tree(YamlNode node) {
+  public static JsonNode tree(YamlNode node) {
     return switch (node) {
       case YamlNode.Nothing _ -> Json.mapper().nullNode();
       case YamlNode.Scalar scalar ->
