@@ -16,6 +16,7 @@ trial:                          # one pod with its own Temporal, while "config" 
   cluster: here                 # this cluster's name; if your alerts have the label "cluster", its value
   user: admin                   # the first member
   allow: []                     # shipped runbooks that may make changes after an approval, such as [workload-diagnose]
+  temporal: {}                  # moves the trial to your own Temporal, written as in tasuki.yml (docs/operate/moving.md)
   resources:
     requests: { cpu: 100m, memory: 768Mi }
     limits: { memory: 1536Mi }
@@ -70,6 +71,11 @@ workers:                        # a Deployment each; one of them has to serve th
 thisCluster:                    # who reads and who changes the cluster that the release runs in
   createRoles: true             # false: somebody else makes and binds the two ClusterRoles (see README.md)
   roles: ""                     # what "tasuki permissions RUNBOOK… --format rbac" wrote; left out: only for node-replace, without Karpenter
+
+monitoring:                     # for the Prometheus Operator; allow your Prometheus under networkPolicy.managementFrom
+  podMonitor: false             # scrapes every starter and worker
+  rules: false                  # Tasuki's own alerts, as a PrometheusRule
+  labels: {}                    # by which your Prometheus selects both, such as { release: kube-prometheus-stack }
 
 networkPolicy:                  # peers are written as in a NetworkPolicy, such as { namespaceSelector: { matchLabels: { … } } }
   enabled: true

@@ -15,7 +15,7 @@
 {{- $alerts := dict "source" "alertmanager" "targets" (list $trial.cluster) "tokens" (list "file:/run/secrets/alerts/token")
       "poll" (dict "cluster" $trial.cluster "starter" "http://127.0.0.1:8080") -}}
 {{- $usual := dict
-      "temporal" (dict "address" "127.0.0.1:7233" "namespace" "default" "database" "data/temporal.db")
+      "temporal" (default (dict "address" "127.0.0.1:7233" "namespace" "default" "database" "data/temporal.db") $trial.temporal)
       "console" (dict "enabled" true)
       "clusters" (dict $trial.cluster $cluster)
       "alerts" (dict "main" $alerts)

@@ -34,6 +34,10 @@ spec:
     # The proxy.
     - ports: [{ port: {{ include "tasuki.proxyPort" $ }} }]
     {{- end }}
+    {{- with dig "telemetry" "traces" "endpoint" "" $.Values.config }}
+    # The collector of traces.
+    - ports: [{ port: {{ (urlParse .).host | regexFind ":[0-9]+$" | trimPrefix ":" | default (ternary 443 80 (hasPrefix "https:" .)) }} }]
+    {{- end }}
     {{- if .podIdentity }}
     # The EKS Pod Identity Agent.
     - ports: [{ port: 80 }]

@@ -63,7 +63,7 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
       annotations:
-        checksum/config: {{ include "tasuki.trialConfig" . | sha256sum | trunc 16 | quote }}
+        checksum/config: {{ omit (include "tasuki.trialConfig" . | fromYaml) "alerts" "runbook-settings" "shipped" | toYaml | sha256sum | trunc 16 | quote }}
         {{- with $pods.annotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -95,7 +95,7 @@ spec:
           {{- include "tasuki.trialContainer" . | nindent 10 }}
       containers:
         - name: tasuki
-          args: ["@tasuki", server]
+          args: [-Xms8m, -Xmn2m, "-XX:TrimNativeHeapInterval=30000", "@tasuki", server, --from=/etc/tasuki/chart/tasuki.yml, --user={{ .Values.trial.user }}]
           {{- include "tasuki.trialContainer" . | nindent 10 }}
           ports:
             - { name: http, containerPort: 8080 }

@@ -47,12 +47,13 @@ find_java() {
 }
 
 # Is the command line, and does not return. $1: the class path; $2: the archive of its classes, which makes every
-# later start quick; $3: how it was called, for its messages; then its arguments.
+# later start quick, or empty to use $aot_cache; $3: how it was called, for its messages; then its arguments.
 command_line() {
   class_path=$1 archive=$2 called=$3 command=${4:-} options=${JAVA_OPTS:-}
   shift 3
   case $command in
-  worker | starter | server | up) options="" ;; # the options are for what these start
+  worker | starter | up) options="" ;; # the options are for what these start
+  server) options="-Xms8m -Xmn2m -XX:TrimNativeHeapInterval=30000" ;; # likewise, and it only watches them
   audit) archive=${archive%.jsa}-audit.jsa ;; # it shares few classes with the commands on runbooks
   abort | answer | approve | deny | done | locks | open | pause | plan | resume | retry | runs | show | skip | start | undo)
     archive=${archive%.jsa}-client.jsa ;; # nor do those that only ask the starter
@@ -66,9 +67,10 @@ command_line() {
   esac
   set -f # $options is split at white space, and nothing else happens to it
   # No --enable-native-access: it would make the JVM start without its archived module graph.
-  set -- -XX:TieredStopAtLevel=1 -Xss512k -Xmx256m -Xshare:auto -Xlog:disable -Xlog:all=off \
+  set -- -XX:TieredStopAtLevel=1 -Xss512k -Xmx256m -Xlog:disable -Xlog:all=off \
     --sun-misc-unsafe-memory-access=allow -Djava.awt.headless=true $options \
     "-Dtasuki.home=$home" "-Dtasuki.command=$called" -cp "$class_path" dev.tasuki.cli.Tasuki "$@"
+  [ -n "$archive" ] || exec "$java_home/bin/java" ${aot_cache:+"-XX:AOTCache=$aot_cache"} "$@"
   # Java replaces an archive of another Java version. It ignores one whose jars have changed, and does not replace it.
   [ ! "${class_path%%:*}" -nt "$archive" ] || rm -f "$archive" || :
   if [ -s "$archive" ]; then

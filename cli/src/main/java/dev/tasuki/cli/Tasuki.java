@@ -170,6 +170,10 @@ public final class Tasuki implements Runnable {
           out.flush();
           return line(in);
         },
+        question ->
+            Optional.ofNullable(System.console())
+                .map(console -> console.readPassword("%s", question))
+                .map(String::new),
         interactive,
         interactive
             && environment.getOrDefault("NO_COLOR", "").isEmpty()

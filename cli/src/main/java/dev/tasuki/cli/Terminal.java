@@ -22,12 +22,14 @@ import java.util.function.Function;
  *
  * @param ask shows a question and gives the line that was typed; empty at the end of the input
  * @param interactive whether a person sits at both ends
+ * @param askSecret asks without showing what is typed
  * @param color whether the text may be coloured
  */
 public record Terminal(
     PrintWriter out,
     PrintWriter err,
     Function<String, Optional<String>> ask,
+    Function<String, Optional<String>> askSecret,
     boolean interactive,
     boolean color,
     SortedMap<String, String> environment,

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** One command, run in this JVM with what a person would type. */
 public final class CommandRun {
@@ -19,7 +20,7 @@ public final class CommandRun {
   public final String out;
   public final String err;
   public final int code;
-  final List<String> asked;
+  public final List<String> asked;
 
   private CommandRun(String out, String err, int code, List<String> asked) {
     this.out = out;
@@ -30,28 +31,37 @@ public final class CommandRun {
 
   /** Off a terminal. */
   public static CommandRun of(Map<String, String> environment, String... arguments) {
-    return run(environment, Optional.empty(), arguments);
+    return run(environment, List.of(), arguments);
   }
 
   /** On a terminal, at which this is typed to every question. */
   static CommandRun typing(String typed, Map<String, String> environment, String... arguments) {
-    return run(environment, Optional.of(typed), arguments);
+    return run(environment, List.of(typed), arguments);
+  }
+
+  /** On a terminal, at which these are typed in turn. */
+  public static CommandRun answering(
+      List<String> typed, Map<String, String> environment, String... arguments) {
+    return run(environment, typed, arguments);
   }
 
   private static CommandRun run(
-      Map<String, String> environment, Optional<String> typed, String... arguments) {
+      Map<String, String> environment, List<String> typed, String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     List<String> asked = new ArrayList<>();
+    Function<String, Optional<String>> ask =
+        question -> {
+          asked.add(question);
+          return typed.stream().limit(asked.size()).reduce((_, last) -> last);
+        };
     Terminal terminal =
         new Terminal(
             new PrintWriter(out),
             new PrintWriter(err),
-            question -> {
-              asked.add(question);
-              return typed;
-            },
-            typed.isPresent(),
+            ask,
+            ask,
+            !typed.isEmpty(),
             false,
             new TreeMap<>(environment),
             TerminalLanguage.of(environment),

@@ -69,6 +69,7 @@ class JapaneseTest {
             new PrintWriter(new StringWriter()),
             new PrintWriter(new StringWriter()),
             _ -> Optional.empty(),
+            _ -> Optional.empty(),
             false,
             false,
             new TreeMap<>(JAPANESE),

@@ -3,6 +3,7 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.e2e.console.Visitor;
+import dev.tasuki.sandbox.fake.LoopbackHttp;
 import dev.tasuki.sandbox.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -58,8 +61,11 @@ final class UpIT {
   void aRunbookGoesFromNewThroughATestToARunInTheSandbox() throws Exception {
     Path runbooks = folder.resolve("runbooks");
     writeAndTest(runbooks);
+    Path settings = Files.writeString(folder.resolve("tasuki.yml"), "clusters: { real: {} }\n");
     Process up =
-        Cli.command(List.of("up", "--runbooks", runbooks.toString()), Map.of())
+        Cli.command(
+                List.of("up", "--runbooks", runbooks.toString(), "--settings", settings.toString()),
+                Map.of())
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("up.log").toFile())
             .start();
@@ -80,6 +86,7 @@ final class UpIT {
       tasuki("drill", "start", Files.writeString(folder.resolve("drill.yaml"), DRILL).toString());
       assertThat(Await.until(PATIENCE, () -> tasuki("incident", "list").contains("Checkout")))
           .isTrue();
+      trySettings(settings, runbooks);
     } finally {
       List<ProcessHandle> parts =
           Stream.concat(Stream.of(up.toHandle()), up.descendants()).toList();
@@ -139,5 +146,52 @@ final class UpIT {
     assertThat(tasuki("show", run, "--watch").lines())
         .anyMatch(row -> row.contains("[done]"))
         .allMatch(row -> row.length() <= 80 || row.strip().matches("http://\\S+"));
+  }
+
+  private void trySettings(Path settings, Path runbooks) throws IOException {
+    assertThat(printed()).contains("does not take these sections: clusters");
+    Files.writeString(settings, "systems: { flags: { kind: htp } }\n");
+    assertThat(Await.until(PATIENCE, () -> printed().contains("your file of settings"))).isTrue();
+    assertThat(printed()).contains("htp");
+
+    List<String> asked = new CopyOnWriteArrayList<>();
+    try (LoopbackHttp flags =
+        LoopbackHttp.start(
+            0,
+            request -> {
+              asked.add(request.path());
+              return Optional.of(LoopbackHttp.Response.json(200, Map.of()));
+            })) {
+      Files.writeString(
+          runbooks.resolve("flag-read.yaml"),
+          """
+        runbook: flag-read
+        title: Read a flag
+        category: workload
+        owner: "@team"
+        target: cluster
+        parameters:
+          flag: { type: name, default: usual, description: The flag }
+        steps:
+          - id: read
+            action: http.request
+            with: { system: flags, method: GET, path: "/flags/{flag}", params: { flag: "${params.flag}" } }
+        """);
+      Files.writeString(
+          settings,
+          """
+        systems:
+          flags: { kind: http, url: "%s", requests: [{ method: GET, path: "/flags/{flag}" }] }
+        runbook-settings:
+          flag-read: { parameters: { flag: ours } }
+        """
+              .formatted(flags.url()));
+      assertThat(Await.until(PATIENCE, () -> printed().contains("really call them: flags")))
+          .as(this::printed)
+          .isTrue();
+
+      tasuki("start", "flag-read", "--mode", "diagnose", "--watch");
+      assertThat(asked).contains("/flags/ours");
+    }
   }
 }

@@ -2,9 +2,14 @@ package dev.tasuki.cli.admin;
 
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.CommandGroup;
+import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
-import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.cli.settings.EditedYaml;
+import dev.tasuki.cli.settings.KeyEntries;
+import dev.tasuki.cli.settings.SettingsFile;
+import dev.tasuki.cli.settings.WriteOption;
+import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.SigningKeys;
 import java.io.IOException;
@@ -12,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -26,9 +33,8 @@ public final class KeysCommand extends CommandGroup {
 
   @Command(
       name = "new",
-      description =
-          "Writes a private key that only its owner can read, and prints the lines for tasuki.yml.")
-  static final class New extends TerminalCommand {
+      description = "Writes a private key that only its owner can read, and adds it to tasuki.yml.")
+  static final class New extends ConfiguredCommand {
     @Option(
         names = "--id",
         paramLabel = "ID",
@@ -57,6 +63,8 @@ public final class KeysCommand extends CommandGroup {
         description = "Creates the key with which starters and workers sign the journal.")
     boolean journal;
 
+    @Mixin WriteOption write = new WriteOption();
+
     @Override
     public ExitCode execute() throws IOException {
       if (Stream.of(history, reviewing, journal).filter(given -> given).count() > 1) {
@@ -72,6 +80,11 @@ public final class KeysCommand extends CommandGroup {
       Path target = file.orElseGet(() -> Path.of(name + ".key")).toAbsolutePath().normalize();
       if (Files.exists(target)) {
         throw new CliException(ExitCode.NO, text("new.exists", target));
+      }
+      Optional<SettingsFile> settings = write.fileOf(this);
+      if (settings.isPresent()) {
+        add(settings.get(), new KeyEntries(name, target));
+        return ExitCode.DONE;
       }
       if (history) {
         SecretFile.write(target, HistoryKey.newText());
@@ -92,6 +105,56 @@ public final class KeysCommand extends CommandGroup {
       terminal().print(text(reviewing ? "keys.reviewing" : "keys.done", target) + "\n\n");
       terminal().print(lines(name, target, keys.publicText()));
       return ExitCode.DONE;
+    }
+
+    private void add(SettingsFile settings, KeyEntries key) throws IOException {
+      TasukiConfiguration before = terminal().configuration(settings.file());
+      SigningKeys pair = SigningKeys.make(key.id());
+      SettingsFile.Edit edit =
+          settings.prepare(text -> added(text, before, key, pair.publicText()));
+      SecretFile.write(key.file(), history ? HistoryKey.newText() : pair.privateText());
+      edit.write();
+      terminal().show(text("keys.added", key.file(), key.id(), settings.file()) + "\n");
+      if (!history) {
+        terminal().print(text("keys.public", pair.publicText()) + "\n");
+      }
+      if (journal && before.journal().isEmpty()) {
+        SecretFile.folder(journalFolder(before));
+        terminal().show(text("keys.journal-folder", journalFolder(before)) + "\n");
+      }
+      terminal().show(text("keys.next." + kind()) + "\n");
+      inUse(before).ifPresent(setting -> terminal().show(text("keys.rotate", setting) + "\n"));
+    }
+
+    private EditedYaml added(
+        EditedYaml text, TasukiConfiguration before, KeyEntries key, String publicKey) {
+      if (history) {
+        return key.addHistory(text);
+      }
+      if (reviewing) {
+        return key.addReviewing(text, publicKey);
+      }
+      EditedYaml stored =
+          journal && before.journal().isEmpty()
+              ? text.putIfAbsent(List.of("journal", "folder"), journalFolder(before).toString())
+              : text;
+      return key.addSigning(stored, journal ? "journal" : "keys", publicKey);
+    }
+
+    private Path journalFolder(TasukiConfiguration configuration) {
+      return configuration.evidence().folder().orElseGet(this::file).resolveSibling("journal");
+    }
+
+    /** The setting that still names an earlier key of this kind. */
+    private Optional<String> inUse(TasukiConfiguration before) {
+      if (history) {
+        return before.keys().history().map(_ -> "keys.history.current");
+      }
+      if (journal) {
+        return before.journal().filter(it -> !it.verifying().isEmpty()).map(_ -> "journal.signing");
+      }
+      return Optional.of("keys.signing")
+          .filter(_ -> !reviewing && !before.keys().verifying().isEmpty());
     }
 
     private String kind() {

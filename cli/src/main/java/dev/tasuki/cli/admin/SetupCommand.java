@@ -3,6 +3,9 @@ package dev.tasuki.cli.admin;
 import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
+import dev.tasuki.cli.settings.EditedYaml;
+import dev.tasuki.cli.settings.SettingsFile;
+import dev.tasuki.cli.settings.WriteOption;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.configuration.secret.Keys;
@@ -13,6 +16,7 @@ import dev.tasuki.protocol.doctor.OperatorLines;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.view.RunAttribute;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
@@ -24,8 +28,10 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -41,6 +47,8 @@ public final class SetupCommand extends ConfiguredCommand {
       names = "--print",
       description = "Only prints the commands that prepare Temporal, for its administrator.")
   boolean print;
+
+  @Mixin WriteOption write = new WriteOption();
 
   /** For their owner's sake. */
   private final List<String> created = new ArrayList<>();
@@ -124,8 +132,24 @@ public final class SetupCommand extends ConfiguredCommand {
       tell("setup.key.stranger", key);
       return;
     }
+    Optional<SettingsFile> settings = write.fileOf(this);
+    if (settings.isPresent()) {
+      Map<String, Object> entries =
+          Json.tree(new EditedYaml(Files.readString(lines)).tree().path("keys"));
+      settings.get().prepare(text -> withKeys(text, entries)).write();
+      tell("setup.key.added", file);
+      return;
+    }
     tell("setup.key.lines", file);
     terminal().print("\n" + Files.readString(lines) + "\n");
+  }
+
+  private static EditedYaml withKeys(EditedYaml settings, Map<String, Object> entries) {
+    EditedYaml all = settings;
+    for (Map.Entry<String, Object> entry : entries.entrySet()) {
+      all = all.putIfAbsent(List.of("keys", entry.getKey()), entry.getValue());
+    }
+    return all;
   }
 
   /** Nothing runs yet, so proofs are required from the beginning. */

@@ -5,6 +5,7 @@ import dev.tasuki.cli.CommandGroup;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.Output;
 import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.cli.install.SlackConnectCommand;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.values.json.Json;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Option;
     name = "slack",
     description = "Sets up the Slack app.",
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = SlackCommand.Manifest.class)
+    subcommands = {SlackConnectCommand.class, SlackCommand.Manifest.class})
 public final class SlackCommand extends CommandGroup {
 
   @Command(

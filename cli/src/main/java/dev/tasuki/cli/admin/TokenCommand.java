@@ -5,6 +5,9 @@ import dev.tasuki.cli.CommandGroup;
 import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
+import dev.tasuki.cli.settings.SettingsFile;
+import dev.tasuki.cli.settings.TokenEntries;
+import dev.tasuki.cli.settings.WriteOption;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.values.json.Json;
@@ -21,6 +24,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -33,7 +37,7 @@ public final class TokenCommand extends CommandGroup {
 
   @Command(
       name = "new",
-      description = "Creates a token and prints the lines for tasuki.yml. Tasuki keeps no copy.")
+      description = "Creates a token and adds it to tasuki.yml. Tasuki keeps no copy.")
   static final class New extends ConfiguredCommand {
     private static final String ALERT = "alert:";
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,62}");
@@ -62,6 +66,8 @@ public final class TokenCommand extends CommandGroup {
         description = "Writes the token to a file that only you can read, instead of printing it.")
     @Nullable Path out;
 
+    @Mixin WriteOption write = new WriteOption();
+
     @Override
     public ExitCode execute() throws IOException {
       boolean alerts = name.startsWith(ALERT);
@@ -77,14 +83,72 @@ public final class TokenCommand extends CommandGroup {
       byte[] random = new byte[BYTES];
       new SecureRandom().nextBytes(random);
       String token = "tsk_" + Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+      Optional<SettingsFile> settings = write.fileOf(this);
+      if (settings.isPresent()) {
+        if (alerts) {
+          addToIntegration(settings.get(), plain, token);
+        } else {
+          add(settings.get(), client, plain, token);
+        }
+        return ExitCode.DONE;
+      }
       // A tasuki.yml with errors is told before there is a token that nobody knows what to do with.
       String lines =
           alerts
               ? integration(plain)
               : client ? client(plain, token, until) : member(plain, token, until);
-      handler(token);
+      hand(token);
       terminal().print(lines);
       return ExitCode.DONE;
+    }
+
+    private void add(SettingsFile settings, boolean client, String owner, String token)
+        throws IOException {
+      TokenEntries entries = new TokenEntries(owner);
+      boolean known =
+          client
+              ? terminal().configuration(settings.file()).api().clients().containsKey(owner)
+              : known(owner);
+      SettingsFile.Edit edit =
+          settings.prepare(
+              text ->
+                  client
+                      ? entries.addToClient(text, token, until())
+                      : entries.addToMember(text, token, until()));
+      hand(token);
+      edit.write();
+      terminal().show(text("token.added", settings.file()) + "\n");
+      if (!known) {
+        terminal().show(text(client ? "token.added.client" : "token.added.member", owner) + "\n");
+      }
+      if (!client) {
+        terminal().show(text("token.member.hand", owner) + "\n");
+      }
+    }
+
+    /** The starter needs the token itself, so it always gets a file. */
+    private void addToIntegration(SettingsFile settings, String owner, String token)
+        throws IOException {
+      TasukiConfiguration before = terminal().configuration(settings.file());
+      Path usual =
+          settings
+              .file()
+              .resolveSibling(
+                  "secrets/alerts.%s.%d.token"
+                      .formatted(owner, terminal().clock().instant().getEpochSecond()));
+      Path file = out == null ? usual : out.toAbsolutePath().normalize();
+      SettingsFile.Edit edit =
+          settings.prepare(text -> new TokenEntries(owner).addToIntegration(text, file));
+      SecretFile.folder(file.resolveSibling(""));
+      out = file;
+      hand(token);
+      edit.write();
+      terminal().show(text("token.added", settings.file()) + "\n");
+      if (!before.alerts().containsKey(owner)) {
+        terminal().show(text("token.added.integration", owner) + "\n");
+      }
+      terminal()
+          .show(text("token.added.sender", before.links().starter() + "/alerts/" + owner) + "\n");
     }
 
     private LocalDate until() {
@@ -104,7 +168,7 @@ public final class TokenCommand extends CommandGroup {
       return until;
     }
 
-    private void handler(String token) throws IOException {
+    private void hand(String token) throws IOException {
       if (out == null) {
         terminal().print(text("token.shown") + "\n\n" + token + "\n\n");
         return;

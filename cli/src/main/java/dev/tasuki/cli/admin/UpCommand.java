@@ -45,6 +45,13 @@ public final class UpCommand extends TerminalCommand {
       description = "Your runbooks, which are loaded again whenever a file changes. Repeatable.")
   List<Path> runbooks = new ArrayList<>();
 
+  @Option(
+      names = "--settings",
+      paramLabel = "FILE",
+      description =
+          "Your runbook-settings and systems, which are loaded again whenever the file changes.")
+  @Nullable Path settings;
+
   @Mixin ClusterOption cluster = new ClusterOption();
 
   @Override
@@ -58,6 +65,12 @@ public final class UpCommand extends TerminalCommand {
       if (aws != null) {
         up.addAll(List.of("--aws", aws.toString()));
       }
+      if (settings != null) {
+        if (!Files.isRegularFile(settings)) {
+          throw wrongUsage("up.settings", settings);
+        }
+        up.addAll(List.of("--settings", settings.toString()));
+      }
       for (Path folder : runbooks) {
         if (!Files.isDirectory(folder)) {
           throw wrongUsage("up.folder", folder);
@@ -68,6 +81,9 @@ public final class UpCommand extends TerminalCommand {
     }
     if (aws != null) {
       throw wrongUsage("up.aws");
+    }
+    if (settings != null) {
+      throw wrongUsage("up.own-settings");
     }
     if (!runbooks.isEmpty()) {
       throw wrongUsage("up.own");

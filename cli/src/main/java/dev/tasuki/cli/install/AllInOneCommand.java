@@ -5,6 +5,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
+import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.installation.Installation;
 import dev.tasuki.configuration.installation.JavaOptions;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(
     name = "server",
@@ -36,15 +38,30 @@ public final class AllInOneCommand extends ConfiguredCommand {
   /** For a small team: little memory and a quick start. JAVA_OPTS comes after them. */
   private static final List<String> SMALL =
       List.of(
-          "-Xms32m",
+          "-Xms24m",
+          "-Xmn8m",
+          "-XX:TrimNativeHeapInterval=30000",
+          "-XX:-ShrinkHeapInSteps",
           "-Xmx256m",
           "-Xss512k",
+          "-Dio.netty.allocator.type=unpooled",
+          "-Dio.grpc.netty.shaded.io.netty.allocator.maxOrder=5",
+          "-XX:CompileThresholdScaling=5",
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           "-XX:+UseCompactObjectHeaders",
           "-XX:MinHeapFreeRatio=10",
           "-XX:MaxHeapFreeRatio=30",
           "-XX:+ExitOnOutOfMemoryError");
+
+  @Option(
+      names = "--from",
+      paramLabel = "FILE",
+      description = "Does as init --from whenever this file changes. The Helm chart uses it.")
+  Optional<Path> from = Optional.empty();
+
+  @Option(names = "--user", paramLabel = "NAME", description = "With --from, the first member.")
+  String user = "admin";
 
   @Override
   public ExitCode execute() throws IOException, InterruptedException {
@@ -93,9 +110,14 @@ public final class AllInOneCommand extends ConfiguredCommand {
     for (Program program : SERVICES) {
       processes.start(program.module(), builder(installation, program, file));
     }
+    Optional<GeneratedSettings> generated =
+        from.map(source -> new GeneratedSettings(source, new SettingsFile(file, this), user));
     boolean announced = false;
     while (!needsRestart(configuration.live().state())) {
       Thread.sleep(ROUND);
+      if (generated.isPresent()) {
+        generated.get().follow();
+      }
       watch.look();
       if (temporal.isPresent() && hasEnded(processes, TEMPORAL)) {
         start(processes, temporal.get());
@@ -153,7 +175,10 @@ public final class AllInOneCommand extends ConfiguredCommand {
         new ArrayList<>(
             installation.command(program, JavaOptions.of(SMALL, terminal().environment())));
     command.addAll(List.of("--config", file.toString()));
-    return new ProcessBuilder(command).inheritIO();
+    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+    // Otherwise glibc keeps freed memory for eight threads on each core.
+    builder.environment().putIfAbsent("MALLOC_ARENA_MAX", "1");
+    return builder;
   }
 
   private Optional<EmbeddedTemporal> embedded(

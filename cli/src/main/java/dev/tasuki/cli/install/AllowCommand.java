@@ -2,17 +2,17 @@ package dev.tasuki.cli.install;
 
 import dev.tasuki.catalogue.Permission;
 import dev.tasuki.catalogue.permission.ClusterRoles;
-import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.admin.PermissionsCommand;
 import dev.tasuki.cli.author.LibraryCommand;
+import dev.tasuki.cli.settings.EditedYaml;
+import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.targets.ClusterAccess;
 import dev.tasuki.runbook.library.Library;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,8 +66,15 @@ public final class AllowCommand extends LibraryCommand {
     Library library = library();
     Map<String, List<Permission.Rbac>> rights = new TreeMap<>();
     runbooks.forEach(id -> rights.put(id, ClusterRoles.of(known(library, id).calls()).change()));
-    String before = Files.readString(file);
-    String after = edited(before, configuration, target, file.resolveSibling("").relativize(token));
+    SettingsFile.Edit edit =
+        new SettingsFile(file, this)
+            .prepare(
+                settings ->
+                    edited(
+                        settings,
+                        configuration,
+                        target,
+                        file.resolveSibling("").relativize(token)));
 
     terminal()
         .show(
@@ -93,10 +100,7 @@ public final class AllowCommand extends LibraryCommand {
     String secret = new ChangeIdentity(login, this).apply(rights);
     SecretFile.folder(token.resolveSibling(""));
     SecretFile.replace(token, secret);
-    if (!Files.readString(file).equals(before)) {
-      throw new CliException(ExitCode.NO, text("allow.edited-meanwhile", file));
-    }
-    new SettingsFile(file, terminal()).write(after);
+    edit.write();
     terminal().show(text("allow.done", String.join(", ", rights.keySet())) + "\n");
     return ExitCode.DONE;
   }
@@ -112,8 +116,8 @@ public final class AllowCommand extends LibraryCommand {
     return meant.getFirst();
   }
 
-  private String edited(
-      String text, TasukiConfiguration configuration, Cluster target, Path token) {
+  private EditedYaml edited(
+      EditedYaml before, TasukiConfiguration configuration, Cluster target, Path token) {
     List<String> fresh =
         runbooks.stream()
             .distinct()
@@ -122,31 +126,22 @@ public final class AllowCommand extends LibraryCommand {
                     configuration.policy().may().stream()
                         .noneMatch(rule -> allows(rule, id, target)))
             .toList();
-    try {
-      EditedYaml settings =
-          new EditedYaml(text)
-              .putIfAbsent(
-                  List.of("clusters", target.name(), "change"),
-                  Map.of("token-file", token.toString()));
-      return fresh.isEmpty()
-          ? settings.text()
-          : settings
-              .add(
-                  List.of("policy", "may"),
-                  Map.of(
-                      "verbs",
-                      List.of("execute"),
-                      "runbooks",
-                      fresh,
-                      "environments",
-                      List.of(target.environment()),
-                      "who",
-                      List.of(target.owner())))
-              .text();
-    } catch (EditedYaml.NotEditable e) {
-      throw new CliException(
-          ExitCode.NO, text("settings.not-editable", String.valueOf(e.getMessage())), e);
-    }
+    EditedYaml settings =
+        before.putIfAbsent(
+            List.of("clusters", target.name(), "change"), Map.of("token-file", token.toString()));
+    return fresh.isEmpty()
+        ? settings
+        : settings.add(
+            List.of("policy", "may"),
+            Map.of(
+                "verbs",
+                List.of("execute"),
+                "runbooks",
+                fresh,
+                "environments",
+                List.of(target.environment()),
+                "who",
+                List.of(target.owner())));
   }
 
   private static boolean allows(

@@ -72,7 +72,12 @@ record EmbeddedTemporal(Path program, TasukiConfiguration.Temporal settings, Pat
                 "--sqlite-pragma=synchronous=full",
                 // By default, every workflow task waits for a grid of 50 ms.
                 "--dynamic-config-value=history.transferProcessorMaxPollRPS=1000",
-                "--dynamic-config-value=history.timerProcessorMaxPollRPS=1000"));
+                "--dynamic-config-value=history.timerProcessorMaxPollRPS=1000",
+                // One machine needs no more, and each idle partition costs processor time.
+                "--dynamic-config-value=matching.numTaskqueueReadPartitions=1",
+                "--dynamic-config-value=matching.numTaskqueueWritePartitions=1",
+                // Tasuki speaks gRPC. A web page in the user's browser must not reach the HTTP API.
+                "--dynamic-config-value=frontend.httpAllowedHosts=[\"none.invalid\"]"));
     for (RunAttribute attribute : RunAttribute.values()) {
       arguments.add("--search-attribute=" + attribute.word() + "=" + attribute.type());
     }
@@ -106,6 +111,8 @@ record EmbeddedTemporal(Path program, TasukiConfiguration.Temporal settings, Pat
     builder.environment().keySet().removeIf(name -> name.startsWith("TEMPORAL_"));
     // It does not start unless it knows a name for its user, which a container may not have.
     builder.environment().putIfAbsent("USER", "tasuki");
+    // It collects garbage sooner, and so needs less memory.
+    builder.environment().putIfAbsent("GOGC", "40");
     return builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
   }
 }

@@ -1,6 +1,9 @@
 package dev.tasuki.cli.install;
 
 import dev.tasuki.cli.SecretFile;
+import dev.tasuki.cli.Terminal;
+import dev.tasuki.cli.settings.EditedYaml;
+import dev.tasuki.cli.settings.KeyEntries;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.values.json.Json;
@@ -10,45 +13,50 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The keys and tokens of a new installation. Each is made once, and read again after that. */
 record FirstSecrets(Path folder, LocalDate today) {
   private static final int TOKEN_BYTES = 32;
 
-  /** The settings with what they lack of these keys, and with a token of the member. */
-  EditedYaml addTo(EditedYaml settings, String member) throws IOException {
-    SecretFile.folder(folder);
-    EditedYaml all = settings;
-    if (!all.has(List.of("keys"))) {
-      Map<String, Object> keys = pair("starter");
-      keys.put(
-          "history",
-          Map.of(
-              "current", "history-1",
-              "known",
-                  List.of(
-                      Map.of(
-                          "id",
-                          "history-1",
-                          "key",
-                          "file:" + made("history.key", HistoryKey::newText))),
-              "required-from", Instant.EPOCH.toString()));
-      all = all.putIfAbsent(List.of("keys"), keys);
-    }
-    if (!all.has(List.of("journal", "signing"))) {
-      for (Map.Entry<String, Object> key : pair("journal").entrySet()) {
-        all = all.putIfAbsent(List.of("journal", key.getKey()), key.getValue());
-      }
-    }
+  static FirstSecrets beside(Path settings, Terminal terminal) {
+    return new FirstSecrets(
+        settings.resolveSibling("secrets"),
+        LocalDate.ofInstant(terminal.clock().instant(), ZoneOffset.UTC));
+  }
+
+  /** The edit that adds what settings lack of these keys, and a token of the member. */
+  UnaryOperator<EditedYaml> entries(String member) throws IOException {
     String token = Files.readString(token(member)).strip();
-    return all.add(
-        List.of("people", "members", member, "tokens"),
-        Map.of("hash", Json.digestOfText(token), "expires", today.plusYears(1).toString()));
+    String starter = publicKey("starter");
+    String journal = publicKey("journal");
+    var _ = made("history.key", HistoryKey::newText);
+    return settings -> {
+      EditedYaml all = settings;
+      if (!all.has(List.of("keys"))) {
+        // Other users of the machine can reach the embedded Temporal.
+        all =
+            key("history")
+                .addHistory(key("starter").addSigning(all, "keys", starter))
+                .putIfAbsent(List.of("keys", "history", "required-from"), Instant.EPOCH.toString())
+                .putIfAbsent(List.of("keys", "history", "encrypt"), true);
+      }
+      if (!all.has(List.of("journal", "signing"))) {
+        all = key("journal").addSigning(all, "journal", journal);
+      }
+      return all.add(
+          List.of("people", "members", member, "tokens"),
+          Map.of("hash", Json.digestOfText(token), "expires", today.plusYears(1).toString()));
+    };
+  }
+
+  private KeyEntries key(String name) {
+    return new KeyEntries(name + "-1", folder.resolve(name + ".key"));
   }
 
   /** The file with the token of a member or an integration. */
@@ -63,7 +71,7 @@ record FirstSecrets(Path folder, LocalDate today) {
         });
   }
 
-  private Map<String, Object> pair(String name) throws IOException {
+  private String publicKey(String name) throws IOException {
     String id = name + "-1";
     Path key = folder.resolve(name + ".key");
     Path publicKey = folder.resolve(name + ".pub");
@@ -72,10 +80,7 @@ record FirstSecrets(Path folder, LocalDate today) {
       Files.writeString(publicKey, keys.publicText());
       var _ = made(name + ".key", keys::privateText);
     }
-    return new TreeMap<>(
-        Map.of(
-            "signing", Map.of("id", id, "key", "file:" + key),
-            "verifying", List.of(Map.of("id", id, "public", Files.readString(publicKey).strip()))));
+    return Files.readString(publicKey).strip();
   }
 
   /** It appears whole or not at all. */

@@ -5,6 +5,8 @@ import dev.tasuki.cli.ConfiguredCommand;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.KubeContexts;
 import dev.tasuki.cli.SecretFile;
+import dev.tasuki.cli.settings.EditedYaml;
+import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.ShortList;
@@ -12,8 +14,6 @@ import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -74,13 +74,15 @@ public final class InitCommand extends ConfiguredCommand {
       terminal().show(text("init.exists", file) + "\n");
       return ExitCode.DONE;
     }
-    FirstSecrets secrets =
-        new FirstSecrets(
-            file.resolveSibling("secrets"),
-            LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC));
+    FirstSecrets secrets = FirstSecrets.beside(file, terminal());
     try {
       if (from.isPresent()) {
-        write(file, secrets, Files.readString(from.get()), member());
+        String member = member();
+        write(
+            file,
+            secrets,
+            new GeneratedSettings(from.get(), new SettingsFile(file, this), member).text(),
+            member);
       } else {
         askAndWrite(file, secrets);
       }
@@ -92,9 +94,6 @@ public final class InitCommand extends ConfiguredCommand {
               String.valueOf(e.getMessage()),
               Sentences.in(CauseText.ofFile(e), terminal().language())),
           e);
-    } catch (EditedYaml.NotEditable e) {
-      throw new CliException(
-          ExitCode.NO, text("settings.not-editable", String.valueOf(e.getMessage())), e);
     }
     return ExitCode.DONE;
   }
@@ -126,7 +125,9 @@ public final class InitCommand extends ConfiguredCommand {
                 + "\n");
     confirm(yes, "init.confirm");
     Files.createDirectories(file.resolveSibling(""));
-    String settings = settings(chosen, name, member, secrets);
+    String settings =
+        new SettingsFile(file, this)
+            .edited(settings(chosen, name, member, secrets), secrets.entries(member));
     boolean isDefault = write(file, secrets, settings, member);
     terminal()
         .print(
@@ -201,7 +202,6 @@ public final class InitCommand extends ConfiguredCommand {
   /** Whether commands find the member's token by themselves. The settings are written last. */
   private boolean write(Path file, FirstSecrets secrets, String settings, String member)
       throws IOException {
-    String whole = secrets.addTo(new EditedYaml(settings), member).text();
     SecretFile.folder(file.resolveSibling("data/evidence"));
     SecretFile.folder(file.resolveSibling("data/journal"));
     String token = Files.readString(secrets.token(member));
@@ -210,7 +210,7 @@ public final class InitCommand extends ConfiguredCommand {
       SecretFile.folder(credentials.resolveSibling(""));
       SecretFile.replace(credentials, token);
     }
-    new SettingsFile(file, terminal()).write(whole);
+    new SettingsFile(file, this).write(settings);
     return Files.readString(credentials).equals(token);
   }
 

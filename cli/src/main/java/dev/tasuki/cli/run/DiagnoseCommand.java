@@ -36,6 +36,9 @@ import picocli.CommandLine.Parameters;
       "3:the cluster could not be read, or only in part and no cause was found"
     })
 public final class DiagnoseCommand extends OutputCommand {
+  /** The small archive sets it, and puts the diagnosis on the class path to save a second start. */
+  private static final String IN_THIS_JVM = "tasuki.diagnose-here";
+
   private static final Pattern PROMETHEUS =
       Pattern.compile(
           "none|[-a-z0-9]+/[-a-z0-9]+:[0-9]{1,5}|https?://[-\\w.:\\[\\]]+(/[^\\s?#]*)?");
@@ -106,8 +109,15 @@ public final class DiagnoseCommand extends OutputCommand {
   boolean json;
 
   @Override
-  public ExitCode execute() {
-    return switch (work(Program.DIAGNOSE, all ? "320m" : "1g", List.of(Json.write(request())))) {
+  public ExitCode execute() throws ReflectiveOperationException {
+    String request = Json.write(request());
+    if (Boolean.getBoolean(IN_THIS_JVM)) {
+      // It ends the JVM with its exit code.
+      Class.forName(Program.DIAGNOSE.mainClass())
+          .getMethod("main", String[].class)
+          .invoke(null, (Object) new String[] {request});
+    }
+    return switch (work(Program.DIAGNOSE, all ? "320m" : "1g", List.of(request))) {
       case 0 -> ExitCode.DONE;
       case 1 -> ExitCode.NO;
       case 2 -> ExitCode.WRONG_USAGE;

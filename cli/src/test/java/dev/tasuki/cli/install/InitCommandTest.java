@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -140,5 +141,16 @@ final class InitCommandTest {
     assertThat(CommandRun.of(environment, "allow", "release-rollback", "--yes").err)
         .contains("kubectl is not on the PATH");
     assertThat(file()).hasContent(before);
+  }
+
+  @Test
+  void atATerminalItAsksThreeQuestions() {
+    assertThat(CommandRun.answering(List.of("", "", "n"), environment, "init").code).isOne();
+    assertThat(file()).doesNotExist();
+
+    assertThat(CommandRun.answering(List.of("kind-test", "ben", "y"), environment, "init").asked)
+        .hasSize(3);
+    assertThat(written().clusters()).containsOnlyKeys("kind-test");
+    assertThat(written().people().members()).containsOnlyKeys("ben");
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.e2e.OnlyInKillMatrix;
+import dev.tasuki.e2e.TraceReceiver;
 import dev.tasuki.e2e.console.FirstPage;
 import dev.tasuki.sandbox.containers.ContainerCluster;
 import dev.tasuki.sandbox.containers.ImageRegistry;
@@ -16,11 +17,13 @@ import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.ProgramOutput;
 import dev.tasuki.testing.MarkdownPage;
 import dev.tasuki.values.json.Json;
+import io.opentelemetry.proto.trace.v1.Span;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -157,12 +160,17 @@ final class FirstFindingIT {
     List<String> commands = command("tasuki init").lines().toList();
     System.out.println(type(here, commands.getFirst() + " --yes"));
 
+    TraceReceiver traces = new TraceReceiver();
+    Files.writeString(here.resolve("tasuki.yml"), traces.settings(here), StandardOpenOption.APPEND);
     ChildProcess first = start(here, commands.get(1), "Tasuki runs at");
-    try {
+    try (traces) {
       FirstPage page = new FirstPage(site, type(here, commands.getLast()));
       assertThat(page.awaitRow("books/Deployment/api", "crashes")).contains("ApiDown");
       assertThat(type(here, "tasuki runs")).doesNotContain("Watchdog");
       assertThePostedAlertJoinsItsRun(here);
+      assertThat(type(here, "curl -s localhost:$TASUKI_WORKER_MANAGEMENT_PORT/metrics"))
+          .containsPattern("tasuki_alert_to_finding_seconds_count [1-9]")
+          .contains("tasuki_alert_to_recovery_seconds_count 0");
 
       System.out.println(type(here, command("tasuki allow") + " --yes"));
       assertThat(Await.until(PATIENCE, () -> log(first).split("Tasuki runs at", -1).length == 3))
@@ -174,6 +182,9 @@ final class FirstFindingIT {
       try {
         page.approve(fix);
         awaitTheEarlierRelease("books");
+        assertThat(traces.awaitPathToAChange())
+            .extracting(Span::getName)
+            .startsWith("alert ApiDown", "workload-diagnose", "workload-diagnose");
       } finally {
         second.stop(PATIENCE);
       }
@@ -194,6 +205,11 @@ final class FirstFindingIT {
     HelmRelease.pushImage(cluster, release, "tasuki:" + Release.VERSION);
     cluster.node("n1").run("mkdir", "-p", "/mnt/state/volumes/usual").ofSuccess();
     kubectl.apply("", STORAGE);
+    assertThat(
+            MarkdownPage.of("README.md")
+                .text()
+                .replace("registry.example.com/ops", ImageRegistry.ADDRESS))
+        .contains(command("helm install"), command("helm upgrade"));
     long began = System.nanoTime();
 
     String notes = type(release, command("helm install"));
@@ -223,15 +239,9 @@ final class FirstFindingIT {
     }
     assertThat(changesBy("tasuki")).isEmpty();
     assertThat(changesBy("tasuki-changes")).containsOnly("patch shop/deployments");
-    kubectl.run(
-        "--namespace=tasuki",
-        "exec",
-        "deployment/tasuki",
-        "--",
-        "java",
-        "@tasuki",
-        "audit",
-        "verify");
+    RunningTrial trial = new RunningTrial(kubectl, command -> type(release, command));
+    trial.assertItReloadsItsRunbooks();
+    trial.assertItMovesToAnotherTemporal();
   }
 
   @AfterAll

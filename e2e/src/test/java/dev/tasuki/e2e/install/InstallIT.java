@@ -120,28 +120,21 @@ final class InstallIT {
     machine.handOver();
     String printed = typeStep(4);
     assertThat(printed).contains("added TasukiTags");
-    String keys = found("(?m)^(keys:\n(?: .*\n)+)", printed);
-    String journal = found("(?m)^(journal:\n(?: .*\n)+)", printed);
-    String store = machine.here(step(4).blocks("yaml").getFirst()).replace("journal:\n", journal);
-    configure(text -> text + keys + store);
-    machine.called("PUBLIC_KEY", found("public: \"(.+)\"", journal));
+    machine.called("PUBLIC_KEY", found("public key is (\\S+)", printed));
+    assertThat(machine.file(CONFIGURATION)).content().contains("# made in step 3");
   }
 
   /** Step 5; from here on ben types. Returns the token of a further member, who is in no group. */
-  private String makeTokens() throws IOException {
+  private String makeTokens() {
     List<String> lines = commands(5).getFirst().lines().toList();
-    var _ = tokenOf("aiko", lines.get(0));
-    machine.variable("TASUKI_TOKEN", tokenOf("ben", lines.get(1)));
-    machine.type(lines.get(2));
-    configure(text -> text.replace("members: {", "members: { chie: {},"));
-    return tokenOf("chie", lines.get(1).replace("ben", "chie"));
+    var _ = tokenOf(lines.get(0));
+    machine.variable("TASUKI_TOKEN", tokenOf(lines.get(1)));
+    lines.stream().skip(2).forEach(machine::type);
+    return tokenOf(lines.get(1).replace("ben", "chie"));
   }
 
-  private String tokenOf(String person, String command) throws IOException {
-    String printed = machine.type(command);
-    String hash = found("- (\\{ hash: .+ \\})", printed);
-    configure(text -> text.replace(person + ": {}", person + ": { tokens: [" + hash + "] }"));
-    return found("(?m)^(tsk_\\S+)$", printed);
+  private String tokenOf(String command) {
+    return found("(?m)^(tsk_\\S+)$", machine.type(command));
   }
 
   /** Step 7. */

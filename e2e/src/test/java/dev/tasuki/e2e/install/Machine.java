@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * A folder in place of a server's file system, with the release archive in its user's home. What
@@ -41,7 +42,7 @@ final class Machine {
       Files.createDirectories(root.resolve(folder));
     }
     program("sudo", SUDO);
-    for (String done : List.of("useradd", "systemctl")) {
+    for (String done : List.of("useradd", "systemctl", "chown")) {
       program(done, "#!/bin/sh\n");
     }
     for (String place : List.of("/opt", "/etc/", "/var/lib/")) {
@@ -144,6 +145,16 @@ final class Machine {
     return ChildProcess.start(
         new ChildProcess.Launch(
             name, asUser(command), variables, root.resolve("home").resolve(name + ".log")));
+  }
+
+  /** Starts a command that goes on. */
+  ChildProcess start(String line) {
+    return ChildProcess.start(
+        new ChildProcess.Launch(
+            line,
+            asUser(List.of("sh", "-eu", "-c", "cd; exec " + here(line))),
+            new TreeMap<>(environment),
+            root.resolve(UUID.randomUUID() + ".log")));
   }
 
   private static boolean root() {

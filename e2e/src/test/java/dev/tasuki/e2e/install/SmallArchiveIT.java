@@ -58,12 +58,16 @@ final class SmallArchiveIT {
 
       assertThat(found.text()).contains("Deployment/api", "quota");
       assertThat(found.code()).isEqualTo(1);
+      // With this option, Java refuses to start if the cache of the build does not fit.
+      String cached = "JAVA_OPTS=-XX:AOTMode=on ";
       String path = "PATH=$PWD/tasuki-cli-VERSION/bin:$PATH; ";
       assertThat(
               machine
                   .attempt(
                       path
-                          + "kubectl config set-context --current --namespace=shop; kubectl tasuki diagnose deploy/api -o json")
+                          + "kubectl config set-context --current --namespace=shop; "
+                          + cached
+                          + "kubectl tasuki diagnose deploy/api -o json")
                   .text())
           .contains("\"namespace\":\"shop\"", "\"of\":\"Deployment/api\"");
       assertThat(

@@ -176,4 +176,37 @@ class ChartIT {
     assertThat(chart.template("tasuki", List.of(HelmChart.example("small"), allow)).ofSuccess())
         .doesNotContain("trial", "temporal.db");
   }
+
+  @Test
+  void thePrometheusOperatorGetsEveryPortAndTheShippedRules() throws IOException {
+    Path monitored =
+        Files.writeString(
+            folder.resolve("monitored.yaml"),
+            """
+      image: { repository: registry.example/tasuki }
+      monitoring: { podMonitor: true, rules: true, labels: { release: stack } }
+      config: { telemetry: { traces: { endpoint: "http://collector:4318/otlp" } } }
+      """);
+    Path open =
+        Files.writeString(
+            folder.resolve("open.yaml"),
+            "networkPolicy: { managementFrom: [{ namespaceSelector: {} }] }");
+    HelmChart chart = new HelmChart(folder);
+
+    assertThat(HelmChart.CHART.resolve("files/tasuki.rules.yml"))
+        .as("Helm reads no file outside the chart, so copy it again")
+        .hasSameBinaryContentAs(HelmChart.CHART.resolve("../../monitoring/tasuki.rules.yml"));
+    assertThat(chart.template("tasuki", List.of(monitored)).text())
+        .contains("lets nobody read metrics");
+    assertThat(chart.template("tasuki", List.of(monitored, open)).ofSuccess())
+        .contains(
+            "release: stack", "port: worker, path", "alert: TasukiRunHeld", "{{ $labels.runbook }}")
+        .doesNotContain("runbook_url");
+    assertThat(
+            chart
+                .template("tasuki", List.of(HelmChart.example("small"), monitored, open))
+                .ofSuccess())
+        .contains("port: management, path", "ports: [{ port: 4318 }]")
+        .doesNotContain("port: worker");
+  }
 }

@@ -1,6 +1,7 @@
-package dev.tasuki.cli.install;
+package dev.tasuki.cli.settings;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.tasuki.values.json.Json;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  * Adds to the text of a YAML file, and leaves its comments and layout as they are. Each edit is
  * read again, and refused unless it means exactly what was asked for.
  */
-record EditedYaml(String text) {
+public record EditedYaml(String text) {
   private static final Pattern PLAIN =
       Pattern.compile("(?!(?i:true|false|null)$)[A-Za-z][-\\w./]*");
 
@@ -39,7 +40,7 @@ record EditedYaml(String text) {
     }
   }
 
-  boolean has(List<String> path) {
+  public boolean has(List<String> path) {
     JsonNode at = tree();
     for (String key : path) {
       at = at.path(key);
@@ -48,21 +49,24 @@ record EditedYaml(String text) {
   }
 
   /** With this value at the path, unless there is one. */
-  EditedYaml putIfAbsent(List<String> path, Object value) {
+  public EditedYaml putIfAbsent(List<String> path, Object value) {
     if (has(path)) {
       return this;
     }
     ObjectNode expected = tree();
     parentIn(expected, path).set(path.getLast(), Json.mapper().valueToTree(value));
-    return checked(put(root(), path, value, path), expected, path);
+    return checked(
+        root().map(root -> put(root, path, value, path)).orElseGet(() -> begun(path, value)),
+        expected,
+        path);
   }
 
-  /** With one more item in the list at the path. */
-  EditedYaml add(List<String> path, Object item) {
+  /** With this item in the list at the path, unless it is there. */
+  public EditedYaml add(List<String> path, Object item) {
     if (!has(path)) {
       return putIfAbsent(path, List.of(item));
     }
-    Node node = root();
+    Node node = root().orElseThrow();
     for (String key : path) {
       node = entry(node, key).orElseThrow(() -> new NotEditable(path)).getValueNode();
     }
@@ -70,10 +74,33 @@ record EditedYaml(String text) {
       throw new NotEditable(path);
     }
     ObjectNode expected = tree();
-    parentIn(expected, path)
-        .withArrayProperty(path.getLast())
-        .add(Json.mapper().<JsonNode>valueToTree(item));
+    ArrayNode items = parentIn(expected, path).withArrayProperty(path.getLast());
+    JsonNode added = Json.mapper().valueToTree(item);
+    if (items.valueStream().anyMatch(added::equals)) {
+      return this;
+    }
+    items.add(added);
     return checked(append(list, isFlow(list) ? flow(item) : "- " + flow(item)), expected, path);
+  }
+
+  /** The first key of a file that has only comments. */
+  private String begun(List<String> path, Object value) {
+    return replace(
+        text.length(),
+        text.length(),
+        (text.isEmpty() || text.endsWith("\n") ? "" : "\n")
+            + flow(path.getFirst())
+            + ":"
+            + block(nested(path.subList(1, path.size()), value), 0)
+            + "\n");
+  }
+
+  private static Object nested(List<String> path, Object value) {
+    Object nested = value;
+    for (String key : path.reversed()) {
+      nested = Map.of(key, nested);
+    }
+    return nested;
   }
 
   private String put(Node node, List<String> rest, Object value, List<String> path) {
@@ -81,10 +108,7 @@ record EditedYaml(String text) {
       throw new NotEditable(path);
     }
     List<String> below = rest.subList(1, rest.size());
-    Object nested = value;
-    for (String key : below.reversed()) {
-      nested = Map.of(key, nested);
-    }
+    Object nested = nested(below, value);
     Optional<NodeTuple> entry = entry(mapping, rest.getFirst());
     if (entry.isEmpty()) {
       return append(
@@ -174,7 +198,7 @@ record EditedYaml(String text) {
             .collect(Collectors.joining());
   }
 
-  static String flow(Object value) {
+  public static String flow(Object value) {
     return switch (value) {
       case Map<?, ?> map ->
           new TreeMap<>(map)
@@ -211,11 +235,11 @@ record EditedYaml(String text) {
     throw new NotEditable(path);
   }
 
-  private Node root() {
-    return new Compose(LoadSettings.builder().build()).composeString(text).orElseThrow();
+  private Optional<Node> root() {
+    return new Compose(LoadSettings.builder().build()).composeString(text);
   }
 
-  ObjectNode tree() {
+  public ObjectNode tree() {
     JsonNode tree =
         Json.mapper().valueToTree(new Load(LoadSettings.builder().build()).loadFromString(text));
     return tree instanceof ObjectNode mapping ? mapping : Json.mapper().createObjectNode();

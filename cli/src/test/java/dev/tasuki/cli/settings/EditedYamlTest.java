@@ -1,4 +1,4 @@
-package dev.tasuki.cli.install;
+package dev.tasuki.cli.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

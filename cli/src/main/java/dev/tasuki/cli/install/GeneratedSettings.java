@@ -1,0 +1,76 @@
+package dev.tasuki.cli.install;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.TerminalCommand;
+import dev.tasuki.cli.settings.EditedYaml;
+import dev.tasuki.cli.settings.SettingsFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** The tasuki.yml of the chart's trial: the chart's settings, with what is kept on the volume. */
+final class GeneratedSettings {
+  private final Path source;
+  private final SettingsFile settings;
+  private final String member;
+  private String seen = "";
+
+  GeneratedSettings(Path source, SettingsFile settings, String member) {
+    this.source = source;
+    this.settings = settings;
+    this.member = member;
+  }
+
+  String text() throws IOException {
+    FirstSecrets secrets = FirstSecrets.beside(settings.file(), settings.command().terminal());
+    String keyed =
+        settings.edited(SettingsFile.GENERATED + Files.readString(source), secrets.entries(member));
+    if (!Files.exists(settings.file())) {
+      return keyed;
+    }
+    JsonNode earlier = new EditedYaml(Files.readString(settings.file())).tree();
+    String connected = "file:" + secrets.folder().resolve(SlackConnectCommand.BOT_TOKEN);
+    return earlier.at("/slack/bot-token").asText().equals(connected)
+        ? settings.edited(keyed, fresh -> withSlackOf(earlier, fresh))
+        : keyed;
+  }
+
+  /** Writes the file again if its source has changed. One with an error leaves it as it is. */
+  void follow() throws IOException {
+    String now = Files.readString(source);
+    if (now.equals(seen)) {
+      return;
+    }
+    seen = now;
+    try {
+      settings.write(text());
+    } catch (CliException e) {
+      TerminalCommand command = settings.command();
+      command
+          .terminal()
+          .complain(command.text("server.refused", source, String.valueOf(e.getMessage())));
+    }
+  }
+
+  /** What {@code tasuki slack connect} has added. The chart's values count over it. */
+  private static EditedYaml withSlackOf(JsonNode earlier, EditedYaml fresh) {
+    EditedYaml all = fresh;
+    for (String key : List.of("api", "channel", "team", "bot-token", "app-token")) {
+      if (earlier.path("slack").has(key)) {
+        all = all.putIfAbsent(List.of("slack", key), earlier.path("slack").path(key).asText());
+      }
+    }
+    for (Map.Entry<String, JsonNode> one : earlier.at("/people/members").properties()) {
+      if (one.getValue().has("slack-user") && all.has(List.of("people", "members", one.getKey()))) {
+        all =
+            all.putIfAbsent(
+                List.of("people", "members", one.getKey(), "slack-user"),
+                one.getValue().get("slack-user").asText());
+      }
+    }
+    return all;
+  }
+}

@@ -1,0 +1,244 @@
+package dev.tasuki.cli.install;
+
+import dev.tasuki.cli.CliException;
+import dev.tasuki.cli.ConfiguredCommand;
+import dev.tasuki.cli.ExitCode;
+import dev.tasuki.cli.SecretFile;
+import dev.tasuki.cli.settings.EditedYaml;
+import dev.tasuki.cli.settings.SettingsFile;
+import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.slack.app.SlackApp;
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.problem.CauseText;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "connect",
+    description = {
+      "Connects Slack, from the app's manifest to a test message.",
+      "It asks for what no option gives, checks it with Slack, and edits tasuki.yml."
+    })
+public final class SlackConnectCommand extends ConfiguredCommand {
+  static final String BOT_TOKEN = "slack-bot.token";
+  private static final String APP_TOKEN = "slack-app.token";
+  private static final String NEW_APP = "https://api.slack.com/apps?new_app=1&manifest_json=";
+
+  @Option(
+      names = "--bot-token-file",
+      paramLabel = "FILE",
+      description = "Has the bot token, which begins with xoxb-.")
+  Optional<Path> botFile = Optional.empty();
+
+  @Option(
+      names = "--app-token-file",
+      paramLabel = "FILE",
+      description = "Has the app-level token, which begins with xapp-.")
+  Optional<Path> appFile = Optional.empty();
+
+  @Option(names = "--channel", paramLabel = "ID", description = "The channel's id or link.")
+  Optional<String> channel = Optional.empty();
+
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description = "Your name in tasuki.yml. Default: its only member.")
+  Optional<String> user = Optional.empty();
+
+  @Option(names = "--slack-user", paramLabel = "ID", description = "Your member id in Slack.")
+  Optional<String> slackUser = Optional.empty();
+
+  @Option(
+      names = "--api",
+      paramLabel = "URL",
+      description = "Slack's Web API, if it is not the usual one.")
+  Optional<String> api = Optional.empty();
+
+  @Override
+  public ExitCode execute() throws IOException, InterruptedException {
+    TasukiConfiguration configuration = terminal().configuration(file());
+    Secrets secrets = Secrets.of(terminal().environment());
+    Optional<TasukiConfiguration.Slack> present = configuration.slack();
+    if (present.isPresent()
+        && Stream.of(botFile, appFile, channel, api).anyMatch(Optional::isPresent)) {
+      throw wrongUsage("slack.connected", file());
+    }
+    if (api.filter(
+            url ->
+                !url.matches(
+                    "(https://[-\\w.]+|http://(localhost|127\\.0\\.0\\.1))(:\\d+)?(/[-\\w/]*)?"))
+        .isPresent()) {
+      throw wrongUsage("slack.api");
+    }
+    String address =
+        present.map(TasukiConfiguration.Slack::api).or(() -> api).orElse("https://slack.com/api");
+    TasukiConfiguration.Member member = member(configuration);
+    try (SlackChecks slack = new SlackChecks(address, configuration, this)) {
+      if (present.isEmpty()) {
+        connect(slack, configuration, member);
+      } else {
+        String bot = secrets.find(present.get().botToken());
+        var _ = slack.workspaceOf(bot);
+        String id = idOf(member);
+        slack.requireUser(bot, id);
+        SettingsFile.Edit edit =
+            new SettingsFile(file(), this).prepare(text -> withUser(text, member, id));
+        slack.greet(bot, present.get().channel(), id);
+        edit.write();
+      }
+    }
+    terminal().show(text("slack.done", file()) + "\n");
+    if (present.isEmpty()) {
+      terminal().show(text("slack.restart") + "\n");
+    }
+    return ExitCode.DONE;
+  }
+
+  /** Nothing is written before Slack has taken all of it. */
+  private void connect(
+      SlackChecks slack, TasukiConfiguration configuration, TasukiConfiguration.Member member)
+      throws IOException, InterruptedException {
+    if (botFile.isEmpty()) {
+      String manifest =
+          Json.write(
+              SlackApp.manifest(
+                  Optional.empty(),
+                  SlackApp.usesGroups(configuration.people()),
+                  configuration.language()));
+      terminal().show(text("slack.create") + "\n\n");
+      terminal()
+          .print(
+              NEW_APP
+                  + URLEncoder.encode(manifest, StandardCharsets.UTF_8).replace("+", "%20")
+                  + "\n\n");
+    }
+    String bot = token(botFile, "--bot-token-file", "slack.ask.bot", "xoxb-");
+    String team = slack.workspaceOf(bot);
+    String app = token(appFile, "--app-token-file", "slack.ask.app", "xapp-");
+    slack.requireSocketMode(app);
+    String id = idOf(member);
+    slack.requireUser(bot, id);
+    String where =
+        idIn(
+            channel.orElseGet(() -> answer("--channel", "slack.ask.channel")),
+            "CG",
+            "slack.channel");
+
+    Path folder = file().resolveSibling("secrets");
+    Map<String, String> section =
+        new TreeMap<>(
+            Map.of(
+                "channel",
+                where,
+                "team",
+                team,
+                "bot-token",
+                "file:" + folder.resolve(BOT_TOKEN),
+                "app-token",
+                "file:" + folder.resolve(APP_TOKEN)));
+    api.ifPresent(url -> section.put("api", url));
+    SettingsFile.Edit edit =
+        new SettingsFile(file(), this)
+            .prepare(text -> withUser(text.putIfAbsent(List.of("slack"), section), member, id));
+    slack.greet(bot, where, id);
+    SecretFile.folder(folder);
+    SecretFile.replace(folder.resolve(BOT_TOKEN), bot + "\n");
+    SecretFile.replace(folder.resolve(APP_TOKEN), app + "\n");
+    edit.write();
+  }
+
+  private static EditedYaml withUser(
+      EditedYaml text, TasukiConfiguration.Member member, String id) {
+    return text.putIfAbsent(List.of("people", "members", member.name(), "slack-user"), id);
+  }
+
+  private TasukiConfiguration.Member member(TasukiConfiguration configuration) {
+    SortedMap<String, TasukiConfiguration.Member> members = configuration.people().members();
+    String name =
+        user.orElseGet(
+            () -> members.size() == 1 ? members.firstKey() : answer("--user", "init.ask.user"));
+    return Optional.ofNullable(members.get(name))
+        .orElseThrow(
+            () ->
+                wrongUsage(
+                    "slack.member",
+                    TerminalText.line(name),
+                    String.join(", ", ShortList.of(List.copyOf(members.keySet()), 10))));
+  }
+
+  private String idOf(TasukiConfiguration.Member member) {
+    String id =
+        idIn(
+            slackUser
+                .or(member::slackUser)
+                .orElseGet(() -> answer("--slack-user", "slack.ask.user")),
+            "UW",
+            "slack.user");
+    if (!member.slackUser().orElse(id).equals(id)) {
+      throw wrongUsage("slack.other-user", member.name());
+    }
+    return id;
+  }
+
+  /**
+   * What was typed is not quoted, since it may be a token that was pasted at the wrong question.
+   */
+  private String idIn(String typed, String firstLetters, String complaint) {
+    Matcher id =
+        Pattern.compile("(?:^|/)([" + firstLetters + "][A-Z0-9]{2,20})(?:$|[/?])")
+            .matcher(typed.strip());
+    if (!id.find()) {
+      throw wrongUsage(complaint);
+    }
+    return id.group(1);
+  }
+
+  private String token(Optional<Path> file, String option, String question, String prefix) {
+    String token =
+        file.map(this::content).orElseGet(() -> answer(terminal().askSecret(), option, question));
+    if (!token.matches(prefix + "[!-~]+")) {
+      throw wrongUsage("slack.token", prefix);
+    }
+    return token;
+  }
+
+  private String content(Path file) {
+    try {
+      return Files.readString(file).replace("\uFEFF", "").strip();
+    } catch (IOException e) {
+      throw new CliException(
+          ExitCode.WRONG_USAGE,
+          text("slack.token-file", Sentences.in(CauseText.ofFile(e), terminal().language())),
+          e);
+    }
+  }
+
+  private String answer(String option, String question) {
+    return answer(terminal().ask(), option, question);
+  }
+
+  private String answer(Function<String, Optional<String>> ask, String option, String question) {
+    if (!terminal().interactive()) {
+      throw wrongUsage("slack.unasked", option);
+    }
+    return ask.apply(text(question) + " ").orElse("").strip();
+  }
+}
