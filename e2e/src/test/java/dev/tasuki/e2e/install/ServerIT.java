@@ -44,7 +44,7 @@ final class ServerIT {
       owner: "@team"
       target: cluster
       parameters:
-        linger: { type: boolean, default: false, description: Whether it stays open }
+        linger: { type: bool, default: false, description: Whether it stays open }
       steps:
         - { id: nodes, action: kubernetes.list, with: { kind: Node }, evidence: The nodes }
         - { id: stay, when: params.linger, wait: 1h }
