@@ -117,7 +117,7 @@ final class ServerIT {
     machine.handOver();
     machine.type(
         MarkdownPage.of("docs/start/production.md").blocks("sh").getFirst()
-            + "tasuki init --yes --user aiko");
+            + "tasuki init --yes --user aiko; tasuki allow node-replace --yes");
     edit(
         text ->
             text.replace("7233", "" + Ports.free())
