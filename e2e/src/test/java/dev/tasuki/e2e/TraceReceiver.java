@@ -54,12 +54,12 @@ public final class TraceReceiver implements AutoCloseable {
 
   /**
    * The spans from the root of its trace down to the first change, once a run with an approval has
-   * come.
+   * come. A run sends them at its end, after it has watched the fix for five minutes by default.
    */
   public List<Span> awaitPathToAChange() {
     assertThat(
             Await.until(
-                Duration.ofMinutes(5),
+                Duration.ofMinutes(15),
                 () -> spans.stream().anyMatch(span -> span.getEventsCount() > 0)))
         .isTrue();
     assertThat(spans).allMatch(span -> span.getStartTimeUnixNano() <= span.getEndTimeUnixNano());
