@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,11 @@ final class ServerIT {
   @TempDir private Path folder;
   private Machine machine;
 
+  @BeforeEach
+  void makeTheMachine() throws Exception {
+    machine = new Machine(Files.createDirectory(folder.resolve("machine")));
+  }
+
   @Test
   void itReloadsConnectsSlackAndMovesToAnotherTemporal() throws Exception {
     KubernetesPrograms programs = OtherPrograms.fetch(ToolsCache::fetchKubernetes);
@@ -79,7 +85,6 @@ final class ServerIT {
                     List.of(new SlackUser("U0AIKO", "aiko")),
                     Clock.systemUTC()))) {
       var _ = cluster.nodes("node-", 1);
-      machine = new Machine(Files.createDirectory(folder.resolve("machine")));
       machine.administer(cluster, programs.kubectl());
       machine.program("temporal", temporal);
       machine.called("temporal.example.com:7233", own.address());
