@@ -97,7 +97,7 @@ public record FindingCard(
                 .filter(it -> !cause.contains(it))
                 .toList(),
             all(run, RunFinding::unchecked).map(it -> it.in(language)).toList(),
-            first.map(FindingCard::commands).orElse(List.of()),
+            first.map(it -> commandsAbout(it.object(), run)).orElse(List.of()),
             recovery));
   }
 
@@ -152,6 +152,16 @@ public record FindingCard(
   /** The object at fault, with its namespace. */
   public static String place(RunFinding.FoundFault cause) {
     return cause.namespace().isEmpty() ? cause.object() : cause.namespace() + "/" + cause.object();
+  }
+
+  /** A runbook's own finding gives no commands, but a diagnosis of the same object does. */
+  private static List<String> commandsAbout(String object, RunView run) {
+    return all(run, RunFinding::causes)
+        .filter(cause -> cause.object().equals(object))
+        .map(FindingCard::commands)
+        .filter(commands -> !commands.isEmpty())
+        .findFirst()
+        .orElse(List.of());
   }
 
   /**
