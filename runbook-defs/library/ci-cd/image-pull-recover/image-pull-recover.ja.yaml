@@ -16,7 +16,7 @@ before.evidence: 変更前の Deployment
 same.message: ${vars.name} のイメージは Pod ${vars.fault.pod} のものと異なります。ロールアウトを待ってください。
 pin.title: イメージを設定
 pin.gate: >-
-  ${vars.name} ${params.image.hasValue() ? "のイメージを変更" : "を稼働中のイメージに固定"}しますか？${params.image.hasValue() ? "新しいイメージは " + vars.image + " です。" : "タグはレジストリから消えていますが、Pod はまだそのイメージで動いています。"}事前の試行なしで全 Pod を入れ替えます。現在 ${steps.app.available} 個が稼働中で、更新中も ${steps.app.kept} 個は維持されます。
+  ${vars.name} ${params.image.hasValue() ? "のイメージを変更" : "を稼働中のイメージに固定"}しますか？${params.image.hasValue() ? "新しいイメージは " + vars.image + " です。" : "タグが消えているため、同じイメージをダイジェストで取得するようにします。"}事前の試行なしで全 Pod を入れ替えます。現在 ${steps.app.available} 個が稼働中で、更新中も ${steps.app.kept} 個は維持されます。
 unpin.title: 実行前のリビジョンに戻す
 why.title: 原因を診断
 trace.title: Git で修正できるか確認

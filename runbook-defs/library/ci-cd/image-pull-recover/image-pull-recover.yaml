@@ -120,8 +120,8 @@ act:
         title: Set the image
         gate: >-
           ${params.image.hasValue() ? "Change the image of" : "Pin the running image of"} ${vars.name}?
-          ${params.image.hasValue() ? "It gets " + vars.image + "." : "Its tag is gone from the registry, but its pods still run that image."}
-          All pods are replaced without a trial: ${steps.app.available} serve now, and its rollout keeps ${steps.app.kept} available.
+          ${params.image.hasValue() ? "It gets " + vars.image + "." : "The tag is gone, so pods will pull the same image by its digest."}
+          All pods are replaced, without a trial. The rollout keeps ${steps.app.kept} serving (now ${steps.app.available}).
         guards:
           - workload-may-roll: { namespace: "${params.namespace}", workload: "${vars.name}", revision: "${vars.release.revision}",
                                  downtime: "${params.downtime}" }
