@@ -13,7 +13,28 @@ given:
       deleteMarkers: [ { key: b, isLatest: true, lastModified: "2026-01-05T08:20:00Z" } ]
     signed/versions: {}
     restore: { ok: true }
+    aws.audit.verify: { verdict: unsigned }
 cases:
+  - name: a day whose signatures are valid needs nothing
+    answers: { signatures: { verdict: valid } }
+    expect: { outcome: no-action, ran: [] }
+  - name: valid logs that expire too early are handed over
+    answers: { signatures: { verdict: valid, expiresEarly: true, retention: { en: They expire on day 30. } } }
+    expect: { outcome: handed-over, ran: [], message: on day 30 }
+  - name: a file that left no trace in the bucket is named by its digest
+    answers: { logs/versions: {}, signatures: { verdict: invalid, summary: { en: The file a is missing. } } }
+    expect: { outcome: handed-over, ran: [], message: The file a is missing }
+  - name: signatures that cannot be checked are not called valid
+    answers: { logs/versions: {}, signatures: { error: denied } }
+    expect: { outcome: handed-over, ran: [], message: could not be checked (denied) }
+  - name: a recovery that the signatures prove asks nobody
+    answers: { again: { verdict: valid } }
+    responders: [ { at: each, by: hanako, approve: true }, { at: each, by: taro, approve: true } ]
+    expect: { outcome: done, ran: [each.0/restore, each.1/restore] }
+  - name: a recovery that leaves a gap is handed over
+    answers: { again: { verdict: invalid } }
+    responders: [ { at: each, by: hanako, approve: true }, { at: each, by: taro, approve: true } ]
+    expect: { outcome: handed-over, message: sign off on the gap }
   - name: diagnose counts the damage, and says when it began
     mode: diagnose
     expect: { outcome: done, ran: [], message: "2 of 3 logs and 0 of 0 digests were deleted or overwritten, the first at 2026-01-05T08:10:00Z" }

@@ -3,10 +3,11 @@ title: Restore deleted or altered CloudTrail logs
 category: audit-trail
 owner: "@platform-sre"
 summary: >-
-  Checks one day of one region in the trail's bucket, which must be in the target's account and region. It finds logs and
-  digests that were deleted or overwritten and, after two approvals, restores their earlier versions. The altered
-  versions are kept as evidence. It does not check signatures: you run the AWS CLI's validation and record the result.
-  Permanently deleted versions, Object Lock and retention need manual work.
+  Checks one day of one region in the trail's bucket, which must be in the target's account and region. It verifies the chain of
+  digests, their signatures and each log, names gaps and altered files, and compares the bucket's lifecycle rules with the limit
+  retentionDays. After two approvals, it restores the earlier versions of files that were deleted or overwritten, and verifies
+  again. The altered versions are kept as evidence. If it cannot verify, you run the AWS CLI's validation and record the result.
+  Permanently deleted versions, Object Lock and a change of the retention need manual work.
 symptoms:
   - audit logs were deleted or tampered with
   - CloudTrail digest validation fails
@@ -20,6 +21,8 @@ parameters:
   bucket: { type: string, pattern: "[a-z0-9][-a-z0-9.]{1,61}[a-z0-9]", description: The bucket of the trail }
   folder: { type: string, pattern: "(.*/)?AWSLogs/.+/CloudTrail/[-a-z0-9]+/[0-9]{4}/[0-9]{2}/[0-9]{2}/",
             description: "The day, as AWSLogs/111122223333/CloudTrail/eu-west-1/2026/01/04/" }
+limits:
+  retentionDays: { type: int, default: 0, min: 0, max: 36500, description: How many days audit logs must be kept; 0 if that is not stated }
 triggers:
   - source: eventbridge                   # the bucket has to send its events to EventBridge; not what expires
     when: >-
@@ -35,10 +38,25 @@ triggers:
 
 steps:
   # Diagnose.
+  - id: signatures
+    action: aws.audit.verify
+    with: { bucket: "${params.bucket}", folder: "${params.folder}", retentionDays: "${limits.retentionDays}" }
+    evidence: The check of the signatures
+    on-failure: continue
+  - set:
+      checked: >-
+        translated(steps.signatures.hasValue() ? steps.signatures.summary.value().en + " " + steps.signatures.retention.value().en
+        : fill("The signatures could not be checked ({0}).", failure.signatures))
+  - id: expiresEarly
+    when: steps.signatures.verdict.orValue("") == "valid" && steps.signatures.expiresEarly.orValue(false)
+    finish: { outcome: handed-over, message: "${vars.checked.en} Correct that rule." }
+  - id: intact
+    when: steps.signatures.verdict.orValue("") == "valid"
+    finish: { outcome: no-action, message: "${vars.checked.en}" }
   - { id: kept, run: bucket-history, with: { bucket: "${params.bucket}" } }
   - assert: steps.kept.versioned
     message: >-
-      ${params.bucket} is not versioned, so tampering cannot be detected and nothing can be restored. Check replicas, and
+      ${vars.checked.en} ${params.bucket} is not versioned, so nothing can be restored. Check replicas, and
       save the event history of CloudTrail, which covers 90 days. CloudTrail Lake takes no new customers.
   - set: { digests: 'params.folder.replace("/CloudTrail/", "/CloudTrail-Digest/")' }
   - { id: logs, run: trail-folder-damage, with: { bucket: "${params.bucket}", folder: "${params.folder}" } }
@@ -49,7 +67,8 @@ steps:
       outcome: handed-over
       message: >-
         None of ${counted(steps.logs.files, "log")} and ${counted(steps.signed.files, "digest")} (a whole day has 24) shows a deletion or a
-        second version. A version that was deleted by its id does not show here: run aws cloudtrail validate-logs, and check replicas.
+        second version. A version that was deleted by its id does not show here. ${vars.checked.en} Check replicas, and
+        run aws cloudtrail validate-logs for what is not verified.
   - set: { good: min(vars.times) - duration("1s"), gone: steps.logs.gone + steps.signed.gone }
   - id: unrecoverable
     when: vars.gone == vars.damaged
@@ -71,6 +90,7 @@ steps:
           ${counted(steps.signed.files, "digest")} were deleted or overwritten, the first at ${min(vars.times)}.
         evidence:
           - 'Old versions expire after ${steps.kept.expiry > 0 ? string(steps.kept.expiry) + " days" : "no set time"}.'
+          - ${vars.checked.en}
         advice: >-
           It would restore their earlier versions. Check who did it, and stop them first with
           compromised-identity-contain.${vars.gone == 0 ? "" : " No version is left of " + string(vars.gone) + " of them; check
@@ -95,6 +115,22 @@ steps:
         on-failure: hold
 
   # Only the signatures prove that nothing is missing.
+  - id: again
+    action: aws.audit.verify
+    with: { bucket: "${params.bucket}", folder: "${params.folder}", retentionDays: "${limits.retentionDays}" }
+    evidence: The check of the signatures after the recovery
+    on-failure: continue
+  - id: proven
+    when: steps.again.verdict.orValue("") == "valid"
+    finish:
+      outcome: done
+      verified: true
+      message: ${steps.again.summary.value().en} ${steps.again.retention.value().en} Check other days and regions, and Object Lock.
+  - id: stillInvalid
+    when: steps.again.verdict.orValue("") == "invalid"
+    finish:
+      outcome: handed-over
+      message: ${steps.again.summary.value().en} Take these files from a replica, or have the audit's owner sign off on the gap.
   - id: validated
     ask:
       who: ["@owner"]

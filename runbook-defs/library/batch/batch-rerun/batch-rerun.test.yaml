@@ -73,3 +73,23 @@ cases:
       why: { workload: Job/bill-1, finding: { en: "OOMKilled" }, causes: [{ kind: memory-limit, fix: { action: manual } }] }
     responders: []
     expect: { outcome: handed-over, message: OOMKilled, ran: [] }
+  - name: a failed Job without a CronJob is copied
+    answers: { job: { metadata: { uid: u1, creationTimestamp: "2026-01-05T02:00:00Z" },
+                      status: { conditions: [{ type: Failed, status: "True" }] } } }
+    expect: { outcome: done, ran: [copy], inputs: { copy: { failed: bill-1, job: bill-1-rerun } } }
+  - name: a rerun that failed is not copied
+    params: { job: bill-1-rerun }
+    answers: { job: { metadata: { uid: u1, creationTimestamp: "2026-01-05T02:00:00Z" },
+                      status: { conditions: [{ type: Failed, status: "True" }] } } }
+    responders: []
+    expect: { outcome: refused, ran: [] }
+  - name: a running Job without a CronJob is not deleted, since its spec would be lost
+    params: { deleteRunning: true }
+    answers: { job: { metadata: { uid: u1, creationTimestamp: "2026-01-05T02:00:00Z" } } }
+    responders: []
+    expect: { outcome: refused, ran: [] }
+  - name: a Job of an operator is not copied
+    answers: { job: { metadata: { uid: u1, creationTimestamp: "2026-01-05T02:00:00Z", ownerReferences: [{ kind: Backup, name: b }] },
+                      status: { conditions: [{ type: Failed, status: "True" }] } } }
+    responders: []
+    expect: { outcome: refused, ran: [] }

@@ -1,13 +1,13 @@
 runbook: batch-rerun
-title: Run a Job of a CronJob again
+title: Run a failed Job again
 category: batch
 owner: "@platform-sre"
 summary: >-
-  Saves the logs of a Job that failed or hangs. After approval, it suspends the CronJob, starts one new Job from the
-  CronJob's current template, waits for it, and resumes the CronJob. A Job that is still running is deleted first, and
-  only with "deleteRunning". Each Job is rerun at most once. What a Job writes cannot be undone, and a program that reads
-  the date from the clock processes today's data. You must check the results yourself. Jobs without a CronJob are not
-  supported. For AWS Batch, use aws-batch-rerun.
+  Saves the logs of a Job that failed or hangs. After approval, it suspends the CronJob, starts one new Job from the CronJob's
+  current template, waits for it, and resumes the CronJob. A Job that is still running is deleted first, and only with
+  "deleteRunning". Each Job is rerun at most once. What a Job writes cannot be undone, and a program that reads the date from the
+  clock processes today's data. You must check the results yourself. A failed Job without a CronJob is run again as a copy; one that
+  hangs, or that another controller owns, needs manual work. For AWS Batch, use aws-batch-rerun.
 symptoms: [nightly batch failed, Job hangs, BackoffLimitExceeded, CronJob did not finish]
 target: cluster
 temporary: Suspension of the CronJob of ${params.namespace}/${params.job}
@@ -46,8 +46,8 @@ preflight:
 
 decide:
   - id: ofCronJob
-    assert: vars.cronJob != ""
-    message: '${params.job} has no CronJob, so recreate it from its source. ${steps.why.finding.en}'
+    assert: vars.cronJob != "" || (steps.it.job.failure != "" && !steps.it.job.owned && !params.job.endsWith("-rerun"))
+    message: '${params.job} has no CronJob, and it still runs, is a rerun itself, or has another owner. Recreate it from its source. ${steps.why.finding.en}'
   - id: sameAgain                         # such as a memory kill; execute once that is fixed
     when: run.mode == "diagnose" && !steps.why.causes.exists(c, c.fix.action == "rerun" || c.kind == "job-running")
     finish: { outcome: handed-over, finding: true }
@@ -64,6 +64,7 @@ decide:
 
 protect:
   - id: schedule
+    when: vars.cronJob != ""
     action: kubernetes.get
     with: { apiVersion: batch/v1, kind: CronJob, namespace: "${params.namespace}", name: "${vars.cronJob}" }
     keep: { suspended: "result.?spec.?suspend.orValue(false) == true" }
@@ -71,14 +72,14 @@ protect:
 act:
   - id: again
     gate: >-
-      Run ${vars.cronJob} once more, to replace ${params.job}${steps.it.job.failure == "" ? ", which still runs and is DELETED" : ""}?
+      Run ${listed(vars.cronJob, "a copy")} once more, to replace ${params.job}${steps.it.job.failure == "" ? ", which still runs and is DELETED" : ""}?
       It starts from the beginning, and what it writes stays. Later Jobs that have not failed: ${listed(steps.it.later, "none")}.${
       steps.why.causes.exists(c, c.fix.action != "rerun" && c.kind != "job-running") ? " It may fail again. " + steps.why.finding.en : ""}
-    lock: cronjob/${params.namespace}/${vars.cronJob}
+    lock: cronjob/${params.namespace}/${listed(vars.cronJob, params.job)}
     steps:
       - id: suspend
         title: Suspend the CronJob, so that no two Jobs run at once
-        when: "!steps.schedule.suspended"
+        when: "!steps.schedule.suspended.orValue(true)"
         action: kubernetes.patch
         with: { kind: CronJob, namespace: "${params.namespace}", name: "${vars.cronJob}", patch: { spec: { suspend: true } } }
         undo: { none: It is always resumed at the end. }
@@ -95,8 +96,15 @@ act:
         on-failure: hold
       - id: start
         title: Start the new Job
+        when: vars.cronJob != ""
         action: kubernetes.start-cronjob
         with: { namespace: "${params.namespace}", cronJob: "${vars.cronJob}", job: "${steps.it.rerun}" }
+        undo: { none: "The Job keeps running, because stopping it halfway may do more harm. Delete it if it must stop." }
+      - id: copy
+        title: Start a copy of the Job
+        when: vars.cronJob == ""
+        action: kubernetes.copy-job
+        with: { namespace: "${params.namespace}", failed: "${params.job}", job: "${steps.it.rerun}" }
         undo: { none: "The Job keeps running, because stopping it halfway may do more harm. Delete it if it must stop." }
       - id: succeeded
         title: The new Job succeeds
@@ -112,7 +120,7 @@ act:
     finally:
       - id: resume
         title: Resume the CronJob
-        when: "!steps.schedule.suspended"
+        when: "!steps.schedule.suspended.orValue(true)"
         action: kubernetes.patch
         with: { kind: CronJob, namespace: "${params.namespace}", name: "${vars.cronJob}", patch: { spec: { suspend: false } } }
 

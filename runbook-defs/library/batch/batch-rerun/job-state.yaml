@@ -11,6 +11,7 @@ steps:
       uid: string(result.metadata.uid)
       created: string(result.metadata.creationTimestamp)
       cronJob: result.metadata.?ownerReferences.orValue([]).filter(o, o.kind == "CronJob").map(o, string(o.name))[?0].orValue("")
+      owned: size(result.metadata.?ownerReferences.orValue([])) > 0
       complete: result.?status.?conditions.orValue([]).exists(c, c.type == "Complete" && c.status == "True")
       failure: >-
         result.?status.?conditions.orValue([]).filter(c, c.type == "Failed" && c.status == "True")

@@ -1,8 +1,8 @@
 texts: ja
-title: ルールの有効化、パイプの開始、または実行の redrive
+title: スケジュールやルールの有効化、パイプの開始、または実行の redrive
 parameters.name: 名前または ARN
 parameters.kind: 対象の種類
-parameters.bus: ルールのイベントバス
+parameters.bus: ルールのイベントバス、またはスケジュールのグループ
 parameters.region: リージョン。空なら対象のリージョン
 enable.title: ルールを有効化
 start.title: パイプを開始
@@ -14,3 +14,5 @@ assert-1.message: 実行は再び ${steps.ended.status} になりました（${s
 enabled.status: 'ルールの状態: ${result.status}'
 started.status: 'パイプの状態: ${result.status}'
 ended.status: '${result.fresh ? "実行の状態: " + result.status : "再実行はまだ始まっていません"}'
+enableSchedule.title: スケジュールを有効化
+scheduled.status: 'スケジュールの状態: ${result.status}'

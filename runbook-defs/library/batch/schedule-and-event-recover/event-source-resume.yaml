@@ -1,9 +1,9 @@
 block: event-source-resume
-title: Enable a rule, start a pipe or redrive an execution, and wait for it
+title: Enable a rule or schedule, start a pipe or redrive an execution, and wait for it
 parameters:
   name: { type: string, description: Its name or ARN }
   kind: { type: string, description: The kind of resource }
-  bus: { type: string, description: The bus of a rule }
+  bus: { type: string, description: The bus of a rule or the group of a schedule }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - when: params.kind == "rule"
@@ -63,3 +63,17 @@ steps:
       - assert: steps.ended.status == "SUCCEEDED"
         message: The execution is ${steps.ended.status} again (${steps.ended.error}). Fix the cause first.
         on-failure: hold
+  - when: params.kind == "schedule"
+    steps:
+      - id: enableSchedule
+        title: Enable the schedule
+        action: aws.scheduler.set-state
+        with: { schedule: "${params.name}", group: "${params.bus}", region: "${params.region}", from: DISABLED, to: ENABLED }
+      - id: scheduled
+        action: aws.call
+        with: { service: scheduler, operation: GetSchedule, region: "${params.region}",
+                params: { name: "${params.name}", groupName: "${params.bus}" } }
+        keep: { status: result.state }
+        until: result.status == "ENABLED"
+        status: the schedule is ${result.status}
+        within: 2m

@@ -44,4 +44,4 @@ outputs:
   detail: vars.said[1]
   arn: steps.rule.arn.orValue("")
   stopped: >-                             # and it can be resumed
-    steps.execution.again.orValue(params.kind != "schedule" && vars.said[0] in ["DISABLED", "STOPPED", "START_FAILED"])
+    steps.execution.again.orValue(!vars.said[1].startsWith("at(") && vars.said[0] in ["DISABLED", "STOPPED", "START_FAILED"])

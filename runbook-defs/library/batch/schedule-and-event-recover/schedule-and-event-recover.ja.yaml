@@ -1,11 +1,10 @@
 texts: ja
-title: 止まったルール・パイプ・ステートマシンの再開
+title: 止まったルール・スケジュール・パイプ・ステートマシンの再開
 summary: >-
-  承認後に、EventBridge ルールの有効化、パイプの開始、または失敗した Step Functions 実行の再実行（redrive）を行います。
+  承認後に、EventBridge ルールや EventBridge Scheduler のスケジュールの有効化、パイプの開始、または失敗した Step Functions 実行の再実行（redrive）を行います。
   replayFrom を指定すると、2 名の承認後に取りこぼしたイベントを再送します。
   配信済みのものは取り消せません。
-  EventBridge Scheduler の変更にはロールを渡す権限が必要なため、状態の報告のみ行います。
-  ターゲットとその権限・DLQ・実行されなかった定時処理は手動で対応します。
+  ターゲットとその権限・DLQ・1 回限りのスケジュール・実行されなかった定時処理は手動で対応します。
 symptoms.1: 定時ジョブが起動しなかった
 symptoms.2: EventBridge ルールが無効になっている
 symptoms.3: イベントや通知が届かない
@@ -20,7 +19,7 @@ assert-1.message: replayFrom はルール専用で、直近 ${limits.maxReplayHo
 finish-1.message: >-
   ${params.name} は ${steps.source.status} です（${listed(steps.source.detail, "理由の記載なし")}）。
   ${{"rule": "ターゲットとその権限、DLQ を確認し、直ったら replayFrom を指定してください", "pipe": "ソース、フィルター、ログを確認してください", "execution": "redrive できません。
-  必要なら同じ入力で新しく実行してください", "schedule": "無効なら手動で有効にし、ロールを確認して、実行されなかった処理を実行してください"}[params.kind]}。
+  必要なら同じ入力で新しく実行してください", "schedule": "時刻・ロール・DLQ を確認して、実行されなかった処理を実行してください"}[params.kind]}。
 finding.fix: '${params.name} ${steps.source.stopped ? "を再開" : "のイベントを再送"}'
 finding.cause: ${params.name} は ${steps.source.status} です（${listed(steps.source.detail, "理由の記載なし")}）。
 finding.advice: '実行すると${steps.source.stopped ? "再開します" : "状態は変更しません"}${params.replayFrom.hasValue() ? "（イベントも再送します）" : ""}。停止させた人や原因と、それが解消しているかを確認してください。'

@@ -48,10 +48,30 @@ cases:
       ended: [ { status: FAILED }, { status: SUCCEEDED, redriveDate: now+1d } ]
     responders: [ { at: resume, by: hanako, approve: true } ]
     expect: { outcome: done, ran: [resume/redrive] }
-  - name: a schedule is handed over
+  - name: a schedule is enabled
+    params: { kind: schedule, bus: billing }
+    answers: { schedule: { state: DISABLED, scheduleExpression: rate(1 day) }, scheduled: { state: ENABLED } }
+    responders: [ { at: resume, by: hanako, approve: true } ]
+    expect: { outcome: done, ran: [resume/enableSchedule], inputs: { resume/enableSchedule: { group: billing, to: ENABLED } } }
+  - name: an undo disables the schedule again
     params: { kind: schedule }
-    answers: { schedule: { state: DISABLED } }
-    expect: { outcome: handed-over, ran: [], message: Enable it manually }
+    answers: { schedule: { state: DISABLED }, scheduled: { error: denied } }
+    responders: [ { at: resume, by: hanako, approve: true }, { at: resume/scheduled, by: taro, choose: undo, reason: no help } ]
+    expect: { undone: [resume/enableSchedule], inputs: { resume/enableSchedule/undo: { to: DISABLED } } }
+  - name: a one-time schedule is handed over
+    params: { kind: schedule }
+    answers: { schedule: { state: DISABLED, scheduleExpression: "at(2026-01-01T00:00:00)" } }
+    expect: { outcome: handed-over, ran: [], message: Check its time }
+  - name: CloudTrail names the schedule that was disabled
+    alert: { source: eventbridge, name: AWS API Call via CloudTrail, account: "111122223333",
+             labels: { eventName: UpdateSchedule, eventSource: scheduler.amazonaws.com },
+             detail: { requestParameters: { name: nightly, groupName: billing, state: DISABLED } } }
+    expect: { starts: { start: propose, params: { name: nightly, kind: schedule, bus: billing } } }
+  - name: an ordinary update of a schedule starts nothing
+    alert: { source: eventbridge, name: AWS API Call via CloudTrail, account: "111122223333",
+             labels: { eventName: UpdateSchedule, eventSource: scheduler.amazonaws.com },
+             detail: { requestParameters: { name: nightly } } }
+    expect: { starts: false }
   - name: someone enables the rule before approval
     answers: { event-source-stopped/source/rule: [ { state: DISABLED }, { state: ENABLED } ] }
     responders: [ { at: resume, by: hanako, approve: true } ]

@@ -1,12 +1,11 @@
 runbook: schedule-and-event-recover
-title: Restart a rule, pipe or state machine
+title: Restart a rule, schedule, pipe or state machine
 category: batch
 owner: "@platform-sre"
 summary: >-
-  After approval, enables an EventBridge rule, starts a pipe, or redrives a failed Step Functions execution. With
-  replayFrom and two more approvals, it replays the events that a rule missed. Delivered events cannot be undone. For an
-  EventBridge Scheduler schedule it only reports the state, because a change needs permission to pass roles. Targets,
-  their permissions, dead letters and missed schedule times need manual work.
+  After approval, enables an EventBridge rule or a schedule of EventBridge Scheduler, starts a pipe, or redrives a failed Step
+  Functions execution. With replayFrom and two more approvals, it replays the events that a rule missed. Delivered events cannot be
+  undone. Targets, their permissions, dead letters, one-time schedules and missed schedule times need manual work.
 symptoms:
   - scheduled job did not start
   - EventBridge rule is disabled
@@ -38,6 +37,15 @@ triggers:
             bus: "${alert.detail.requestParameters.?eventBusName}", region: "${alert.region}" }
     start: propose
   - source: eventbridge
+    when: >-
+      alert.labels.eventName == "UpdateSchedule" && alert.labels.eventSource == "scheduler.amazonaws.com"
+      && alert.detail.requestParameters.state == "DISABLED" && !has(alert.detail.errorCode)
+      && !alert.detail.?userIdentity.?sessionContext.?sourceIdentity.orValue("").startsWith("approved-by=")
+    target: ${alert.account}
+    with: { name: "${alert.detail.requestParameters.name}", kind: schedule, bus: "${alert.detail.requestParameters.?groupName}",
+            region: "${alert.region}" }
+    start: propose
+  - source: eventbridge
     when: alert.name == "Step Functions Execution Status Change" && alert.detail.status in ["FAILED", "TIMED_OUT"]
     target: ${alert.account}
     with: { name: "${alert.detail.executionArn}", kind: execution, region: "${alert.region}" }
@@ -63,7 +71,7 @@ steps:
         ${params.name} is ${steps.source.status} (${listed(steps.source.detail, "AWS gives no reason")}). ${{ "rule":
         "Check its targets, their permissions and dead letters. Once they work, give replayFrom", "pipe": "Check its
         source, its filter and its log", "execution": "It cannot be redriven. If it has to run, start a new execution
-        with its input", "schedule": "Enable it manually if it is disabled, check its role, and run what it has
+        with its input", "schedule": "Check its time, its role and its dead letters, and run what it has
         missed"}[params.kind]}.
   - id: finding
     when: run.mode == "diagnose"

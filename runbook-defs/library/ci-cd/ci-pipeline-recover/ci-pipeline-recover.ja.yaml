@@ -5,7 +5,7 @@ summary: >-
   承認後に失敗した部分を 1 回だけ再実行し、結果を待ちます。
   再実行でデプロイされたものは取り消しません。
   CodePipeline ではエラー内容を示し、権限不足や却下の場合は再実行しません。
-  GitHub ではログや後続の実行の有無は確認しません。
+  GitHub では失敗したステップのログを引用しますが、後続の実行の有無は確認しません。
   コード・ランナー・期限切れの認証情報は手動で対応します。
   リリース済みの不具合には release-rollback を使います。
 symptoms.1: CI のビルドやデプロイのパイプラインが失敗した
@@ -22,7 +22,7 @@ finish-2.message: >-
   却下なら却下した人に確認してください。
   それ以外はロール・接続・設定を修正し、fixed=true で再実行してください。
 finding.message: >-
-  ${steps.last.place} が失敗しました（${steps.last.error}）。
+  ${steps.last.place} が失敗しました（${([vars.fault] + vars.lines).join(" | ")}）。
   実行すると失敗した部分をもう一度実行します。
   再実行が有効なのは不安定なテスト・ランナーの消失・解消済みの障害だけなので、ログを確認してください。
 again.title: 失敗した部分を再実行
@@ -41,5 +41,8 @@ finish-4.message: ${params.pipeline} は成功しました。不安定だった�
 execution.status: '実行の状態: ${result.status}'
 workflow.status: '実行の状態: ${result.status}'
 finding.fix: ${steps.last.place} を再実行
-finding.cause: ${steps.last.place} が失敗しました（${steps.last.error}）。
+finding.cause: ${steps.last.place} が失敗しました（${vars.fault}）。
 finding.advice: 再実行が有効なのは不安定なテスト・ランナーの消失・解消済みの障害だけなので、ログを確認してください。
+log.evidence: 失敗したステップのログ
+finding.evidence.0: ${vars.lines.join(" | ")}
+finding.evidence.1: '${vars.unread == "" ? "" : "ログを読み取れませんでした: " + vars.unread}'

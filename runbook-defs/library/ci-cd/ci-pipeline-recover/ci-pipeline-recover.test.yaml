@@ -10,7 +10,17 @@ given:
           actionStates: [ { actionName: Test, latestExecution: { status: Failed, errorDetails: { message: timed out } } } ]
     execution: { pipelineExecution: { status: Succeeded } }
     github: { status: failure, finished: true }
+    log: { step: build / Test, lines: [connect ETIMEDOUT] }
 cases:
+  - name: diagnose quotes the failed step of a workflow
+    mode: diagnose
+    params: { githubRun: "42" }
+    expect: { outcome: done, ran: [], message: "build / Test | connect ETIMEDOUT" }
+  - name: a log that cannot be read does not stop the diagnosis
+    mode: diagnose
+    params: { githubRun: "42" }
+    answers: { log: { error: denied } }
+    expect: { outcome: done, ran: [], message: "has failed: failure" }
   - name: diagnose names stage, action and error
     mode: diagnose
     expect: { outcome: done, ran: [], message: "shop/Build has failed: Test, timed out" }

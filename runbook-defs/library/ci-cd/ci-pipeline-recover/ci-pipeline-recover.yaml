@@ -5,8 +5,8 @@ owner: "@platform-sre"
 summary: >-
   For CodePipeline and GitHub Actions. After approval, it reruns the failed part and waits for the result. What the
   pipeline deploys is not undone. For CodePipeline it reports the error, and does not retry an action that lacks
-  permissions or was rejected. For GitHub it reads neither the log nor whether a newer run has deployed. Fixing code,
-  runners and expired credentials needs manual work. For a bad release that is already running, use release-rollback.
+  permissions or was rejected. For GitHub it quotes the step that failed, but does not check whether a newer run has
+  deployed. Fixing code, runners and expired credentials needs manual work. For a bad release that is already running, use release-rollback.
 symptoms:
   - CI build or deploy pipeline failed
   - GitHub Actions workflow is flaky
@@ -32,6 +32,17 @@ preflight:
       with: { pipeline: "${params.pipeline}", githubRun: "${params.githubRun}", region: "${params.region}" } }
   - when: "!steps.last.failed"
     finish: { outcome: no-action, message: "Nothing has failed in ${params.pipeline}, or it runs again already." }
+  - id: log
+    when: params.githubRun != ""
+    action: github.failed-step
+    with: { project: "${params.pipeline}", id: "${params.githubRun}" }
+    evidence: The log of the failed step
+    timeout: 1m
+    on-failure: continue
+  - set:
+      fault: listed(steps.log.step.orValue(""), steps.last.error)
+      lines: steps.log.lines.orValue([])
+      unread: steps.log.unread.orValue(failure.log)
 
 decide:
   - when: >-
@@ -49,10 +60,13 @@ decide:
       fix: Run ${steps.last.place} again
       finding:
         object: ${steps.last.place}
-        cause: '${steps.last.place} has failed: ${steps.last.error}.'
+        cause: '${steps.last.place} has failed: ${vars.fault}.'
+        evidence:
+          - ${vars.lines.join(" | ")}
+          - '${vars.unread == "" ? "" : "Its log could not be read: " + vars.unread}'
         advice: 'Check its log: a retry only helps with a flaky test, a lost runner or an outage that is over.'
       message: >-
-        ${steps.last.place} has failed: ${steps.last.error}. It would run the failed part once more. Check its log: a
+        ${steps.last.place} has failed: ${([vars.fault] + vars.lines).join(" | ")}. It would run the failed part once more. Check its log: a
         retry only helps with a flaky test, a lost runner or an outage that is over.
 
 act:

@@ -5,6 +5,7 @@ given:
     aws.rds.diagnose:
       { causes: [storage], instance: orders, finding: { en: orders has 3 of 100 GiB of storage free. },
         growth: { possible: true, from: 100, to: 125 } }
+    sql.sessions: {}
     before: { dbInstances: [ { allocatedStorage: 100 } ] }
     grown:
       - dbInstances: [ { allocatedStorage: 100, dbInstanceStatus: modifying } ]
@@ -61,3 +62,15 @@ cases:
     alert: { source: cloudwatch, name: cpu, account: "111122223333",
              labels: { namespace: AWS/DocDB, metric: CPUUtilization, DBInstanceIdentifier: docs-1 } }
     expect: { starts: false }
+  - name: a declared database says who holds its lock
+    answers:
+      db: { causes: [connections] }
+      sql.sessions: { database: orders, cause: locks, sessions: [4711-7f3a], clients: [Job/backfill], summary: { en: Job/backfill holds a lock. } }
+    responders: []
+    expect: { outcome: handed-over, ran: [], message: Job/backfill holds a lock }
+  - name: a lock is named even where no session may be ended
+    answers:
+      db: { causes: [connections] }
+      sql.sessions: { database: orders, cause: locks, summary: { en: Job/backfill holds a lock. } }
+    responders: []
+    expect: { outcome: handed-over, states: { database/reported: done }, message: Job/backfill holds a lock }

@@ -4,9 +4,10 @@ category: databases
 owner: "@platform-sre"
 summary: >-
   For RDS and Aurora. Reads three hours of metrics, Performance Insights and the events of RDS, and names what is short: storage,
-  connections, CPU, memory, I/O or transaction IDs, or a replica that lags. Storage is grown after approval, without downtime;
-  it can never shrink again. For the other causes it gives the statements to run, since Tasuki does not log in to the database.
-  It does not fail over, which would only move the load. For a writer that does not answer, use db-failover.
+  connections, CPU, memory, I/O or transaction IDs, or a replica that lags. Storage is grown after approval, without downtime; it
+  can never shrink again. If tasuki.yml declares the database, it names who holds its connections and locks, and proposes
+  db-sessions-end. For the other causes it gives the statements to run. It does not fail over, which would only move the load. For a
+  writer that does not answer, use db-failover.
 symptoms:
   - RDS storage is full
   - too many connections
@@ -45,6 +46,10 @@ preflight:
     with: { database: "${params.database}", metric: "${params.metric}", growPercent: "${params.percent}", region: "${params.region}" }
 
 decide:
+  - id: database
+    when: '!steps.db.growth.possible && !("storage" in steps.db.causes)'
+    run: db-sessions-check
+    with: { database: "${params.database}" }
   - id: manual
     when: "!steps.db.growth.possible"
     finish: { outcome: handed-over, finding: true }

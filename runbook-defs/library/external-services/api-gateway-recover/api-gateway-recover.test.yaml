@@ -5,6 +5,14 @@ given:
     apis: { items: [ { id: a1, name: shop }, { id: a2, name: other } ] }
     stages: { item: [ { stageName: prod, deploymentId: d3, methodSettings: { "*/*": { throttlingRateLimit: 100 } } } ] }
     deployments: { items: [ { id: d1, createdDate: now-9d }, { id: d3, createdDate: now-1h }, { id: d2, createdDate: now-3d } ] }
+    httpApis: { items: [ { apiId: h1, name: cart, protocolType: HTTP }, { apiId: w1, name: chat, protocolType: WEBSOCKET } ] }
+    httpStages:
+      items: [ { stageName: $default, deploymentId: d3, autoDeploy: true, defaultRouteSettings: { throttlingRateLimit: 100, throttlingBurstLimit: 50 } } ]
+    httpDeployments:
+      items:
+        - { deploymentId: d1, createdDate: now-9d, deploymentStatus: DEPLOYED }
+        - { deploymentId: d2, createdDate: now-2h, deploymentStatus: FAILED }
+        - { deploymentId: d3, createdDate: now-1h, deploymentStatus: DEPLOYED }
     errors: { average: 0.4 }
     refusals: {}
     requests: { max: 9000 }
@@ -47,3 +55,40 @@ cases:
     answers: { apis: { truncated: true, items: [ { id: a1, name: shop } ] } }
     responders: [ { at: api/apis, by: hanako, choose: abort, reason: too many } ]
     expect: { outcome: aborted, ran: [] }
+  - name: an HTTP API goes back to the last deployment that succeeded
+    params: { api: cart }
+    responders: [ { at: changeHttp, by: hanako, approve: true } ]
+    expect:
+      outcome: done
+      ran: [changeHttp/manual, changeHttp/deploy]
+      inputs: { changeHttp/deploy: { params: { deploymentId: d1 } }, answers: { metric: 5xx, dimensions: { ApiId: h1, Stage: $default } } }
+      message: automatic deployments on again
+  - name: an undo puts the deployment back before it deploys automatically again
+    params: { api: cart }
+    answers: { answers: { error: denied } }
+    responders: [ { at: changeHttp, by: hanako, approve: true }, { at: answers, by: taro, choose: undo, reason: no help } ]
+    expect: { undone: [changeHttp/deploy, changeHttp/manual] }
+  - name: the limit of an HTTP API is doubled and keeps its burst, until an undo
+    params: { api: h1 }
+    answers: { errors: {}, refusals: { average: 0.3 }, answers: { error: denied } }
+    responders: [ { at: changeHttp, by: hanako, approve: true }, { at: answers, by: taro, choose: undo, reason: no help } ]
+    expect:
+      ran: [changeHttp/raise]
+      inputs:
+        changeHttp/raise: { params: { defaultRouteSettings: { throttlingRateLimit: 200.0, throttlingBurstLimit: 50 } } }
+        changeHttp/raise/undo/lower: { params: { defaultRouteSettings: { throttlingRateLimit: 100.0, throttlingBurstLimit: 50 } } }
+  - name: a busy HTTP API with a fresh deployment and few errors is left alone
+    params: { api: cart }
+    answers: { errors: { average: 0.002 }, refusals: { average: 0.005 } }
+    expect: { outcome: handed-over, ran: [], message: No fix applies }
+  - name: a stage of quick create is not changed
+    params: { api: cart }
+    answers: { httpStages: { items: [ { stageName: $default, deploymentId: d3, apiGatewayManaged: true } ] } }
+    expect: { outcome: handed-over, ran: [], message: quick create }
+  - name: a WebSocket API is refused
+    params: { api: chat }
+    expect: { outcome: refused, ran: [] }
+  - name: an alarm names an HTTP API by its id
+    alert: { source: cloudwatch, name: errors, account: "111122223333",
+             labels: { namespace: AWS/ApiGateway, metric: 5xx, ApiId: h1, Stage: $default } }
+    expect: { starts: { start: propose, params: { api: h1, stage: $default } } }

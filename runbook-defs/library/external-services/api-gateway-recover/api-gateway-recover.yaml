@@ -3,9 +3,10 @@ title: Recover a stage of API Gateway that fails or throttles
 category: external-services
 owner: "@platform-sre"
 summary: >-
-  For REST APIs. Makes one change after approval and leaves it in place: it takes traffic off a canary, rolls back a
-  deployment from the last day, or doubles a rate limit that the stage has reached. Then it watches real requests. HTTP
-  and WebSocket APIs, back ends, authorizers, usage plans and certificates need manual work.
+  For REST and HTTP APIs. Makes one change after approval and leaves it in place: it takes traffic off a canary, rolls back a
+  deployment from the last day, or doubles a rate limit that the stage has reached. Then it watches real requests. To roll an HTTP
+  API back it switches automatic deployments off; you switch them on again. WebSocket APIs, stages of quick create, limits of single
+  routes, back ends, authorizers, usage plans and certificates need manual work.
 symptoms:
   - API Gateway answers 500, 502 or 504
   - API fails since its stage was deployed
@@ -16,7 +17,7 @@ lock: api/${params.api}/${params.stage}
 premise:                                  # checked again after approval; if false, the run ends
   - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
 parameters:
-  api: { type: string, max: 255, description: Name or id of the REST API }
+  api: { type: string, max: 255, description: Name or id of the REST or HTTP API }
   stage: { type: string, default: "", max: 128, description: The stage that fails; empty for the only one }
   toDeployment: { type: string, optional: true, pattern: "[a-z0-9]{1,20}", description: A deployment that is known to work }
   normal: { type: number, default: 1, min: 0, max: 50, description: The percentage of errors that is normal }
@@ -52,6 +53,11 @@ decide:
         ${params.api}/${steps.api.stage} answers ${int(steps.api.failing)} % with 5xx and ${int(steps.api.refused)} % with 4xx.
         No fix applies. For 5xx check the back end (lambda-failure-recover) and the VPC link, or give toDeployment: it is only
         guessed for a fresh deployment of an API with one stage. For 4xx check authorizers, usage plans and WAF.
+  - id: managed
+    when: steps.api.managed
+    finish:
+      outcome: handed-over
+      message: ${params.api}/${steps.api.stage} was made by quick create, and AWS accepts no change to it. Correct the API's integration.
   - set:
       what: >-
         translated({"/canarySettings/percentTraffic": "the percentage for the canary", "/deploymentId": "the deployment",
@@ -82,6 +88,7 @@ decide:
 act:
   - id: change
     title: Change ${vars.what.en}
+    when: "!steps.api.http"
     gate: >-
       Change ${vars.what.en} of ${params.api}/${steps.api.stage} from ${vars.remedy[1]} to ${vars.remedy[2]}? ${vars.fails
       ? "Routes that only the newer deployment has are gone" : "The back end gets up to twice the load"}.
@@ -96,13 +103,22 @@ act:
         with: { service: apigateway, operation: UpdateStage, region: "${params.region}",
                 params: { restApiId: "${steps.api.id}", stageName: "${steps.api.stage}",
                           patchOperations: [ { op: replace, path: "${vars.remedy[0]}", value: "${vars.remedy[1]}" } ] } }
+  - id: changeHttp
+    when: steps.api.http
+    gate: >-
+      Change ${vars.what.en} of ${params.api}/${steps.api.stage} from ${vars.remedy[1]} to ${vars.remedy[2]}? ${vars.fails
+      ? "Routes that only the newer deployment has are gone, and nothing is deployed automatically" : "The back end gets up to twice the load"}.
+    run: http-stage-change
+    with: { api: "${steps.api.id}", stage: "${steps.api.stage}", rollback: "${vars.fails}", from: "${vars.remedy[1]}", to: "${vars.remedy[2]}",
+            autoDeploy: "${steps.api.autoDeploy}", burst: "${steps.api.burst}", detailedMetrics: "${steps.api.detailedMetrics}",
+            region: "${params.region}" }
 
 verify:
   - set: { since: now }
   - id: answers
     title: Requests after the change succeed
     action: aws.metric
-    with: { namespace: AWS/ApiGateway, metric: "${vars.fails ? '5XXError' : '4XXError'}",
+    with: { namespace: AWS/ApiGateway, metric: "${vars.fails ? steps.api.errorMetric : steps.api.refusalMetric}",
             dimensions: "${steps.api.dimensions}", region: "${params.region}" }
     until: result.points.exists(p, p.at > vars.since) && result.value * 100.0 <= params.normal
     status: >-
@@ -113,4 +129,6 @@ verify:
     every: ${min([params.steady, duration("1m")])}
   - finish:
       outcome: done
-      message: ${params.api}/${steps.api.stage} works. Make the same change in its source code, or the next deployment reverts it.
+      message: >-
+        ${params.api}/${steps.api.stage} works. Make the same change in its source code, or the next deployment reverts it.${
+        vars.fails && steps.api.autoDeploy ? " Then switch its automatic deployments on again." : ""}

@@ -7,7 +7,7 @@ summary: >-
   復元済みのセキュリティグループのルールは、担当者が指示した場合にだけ取り消します。
   その他の追加ルールは残します。
   between を指定すると、最後に承認なしで Reachability Analyzer（有料）を実行します。
-  原因リソースは担当者が特定します。NetworkPolicy には network-policy-restore を使います。
+  原因リソースの特定には network-path-diagnose を使います。NetworkPolicy には network-policy-restore を使います。
 symptoms.1: 変更後に接続がタイムアウトする
 symptoms.2: セキュリティグループのルールが消えた
 symptoms.3: ルートがない

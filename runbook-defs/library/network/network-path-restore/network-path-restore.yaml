@@ -6,8 +6,8 @@ summary: >-
   Compares one security group, network ACL or route table with what AWS Config recorded when it worked. With an approval
   for each rule, it restores what is missing, and then removes new deny entries from an ACL. Other new rules stay. Denying
   a request also undoes the earlier rules; security group rules are undone only when a responder orders it. With "between"
-  it ends with a paid Reachability Analyzer analysis, without approval. You must find the resource that blocks the path
-  yourself. For NetworkPolicies, use network-policy-restore.
+  it ends with a paid Reachability Analyzer analysis, without approval. To find the resource that blocks a path, use
+  network-path-diagnose. For NetworkPolicies, use network-policy-restore.
 symptoms: [connections time out after a change, security group rule was removed, route is missing, network ACL blocks traffic]
 # Changes: single rules of that one resource, by the block for its kind. It removes nothing but new deny entries of an ACL.
 # Asks:    before each rule.

@@ -3,10 +3,10 @@ title: Free IP addresses for pods
 category: network
 owner: "@platform-sre"
 summary: >-
-  Reads the free addresses of the cluster's subnets. After approval, it deletes up to twenty network interfaces that the
-  VPC CNI left unattached over an hour ago. If the add-on has no custom configuration, it also has each node keep two
-  spare addresses instead of a whole interface. That setting stays. New subnets, a second CIDR, prefix delegation and the
-  limits of security groups for pods are reported but need manual work.
+  Reads the free addresses of the cluster's subnets. After approval, it deletes up to twenty network interfaces that the VPC CNI
+  left unattached over an hour ago. If the add-on has no custom configuration, it also has each node keep two spare addresses
+  instead of a whole interface. That setting is tracked as a temporary measure, which you end once the subnets have room. New
+  subnets, a second CIDR, prefix delegation and the limits of security groups for pods are reported but need manual work.
 symptoms:
   - failed to assign an IP address to container
   - subnet has no free addresses
@@ -97,7 +97,9 @@ act:
       - id: trim
         title: Lower the spare addresses of nodes
         gate:
-          ask: Have each node keep only two spare addresses? aws-node restarts everywhere, and a burst of pods starts more slowly.
+          ask: >-
+            Have each node keep only two spare addresses? aws-node restarts everywhere, and a burst of pods starts more slowly.
+            That can hinder a later recovery, so it is tracked as a temporary measure.
           on-denied: continue
         guards:                           # EKS replaces settings and role as a whole
           - cni-unchanged: { role: "${steps.addon.role.value()}" }
@@ -120,6 +122,11 @@ act:
                 { clusterName: "${target.eks}", addonName: vpc-cni, addonVersion: "${steps.addon.version.value()}",
                   serviceAccountRoleArn: "${optional.ofNonZeroValue(steps.addon.role.value())}",
                   resolveConflicts: PRESERVE, configurationValues: "{}" }
+      - id: track                         # stays open until the measure has ended
+        when: run.mode == "execute" && state.trim == "done"
+        run: cni-spare-track
+        wait: false
+        on-failure: continue
       - id: trimmed
         when: state.trim == "done"
         run: eks-update

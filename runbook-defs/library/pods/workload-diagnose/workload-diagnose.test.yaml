@@ -11,6 +11,7 @@ given:
             field: /spec/selector, before: '{"app":"api-server"}', after: '{"app":"api"}', known: true } }
     workload-has-cause/latest: { causes: [{ kind: service-selector, related: true }] }
     kubernetes.controllers: {}
+    sql.sessions: {}
     selected: { items: [{ name: api-1, ready: true }, { name: api-2, ready: false }] }
     around/health: {}
     around/alerts: {}
@@ -501,3 +502,21 @@ cases:
       why: { causes: [{ related: true, kind: config-changed, namespace: shop, object: ConfigMap/edge, managedBy: { tool: flux }, fix: { action: manual } }] }
       trace: { way: git }
     expect: { outcome: handed-over, states: { inGit: done }, inputs: { trace: { namespace: shop, field: /data } }, ran: [] }
+  - name: a lock in a declared database is named in place of its symptom
+    answers:
+      why: { causes: [{ kind: readiness-probe, related: true, fix: { action: manual } }] }
+      sql.sessions: { database: orders, cause: locks, sessions: [4711-7f3a], clients: [Job/backfill], summary: { en: Job/backfill holds a lock. } }
+    responders: []
+    expect: { outcome: handed-over, ran: [], message: Job/backfill holds a lock }
+  - name: a lock does not hide a cause of another kind
+    answers:
+      why: { causes: [{ kind: image-denied, related: true, fix: { action: manual } }], finding: { en: The registry refuses. } }
+      sql.sessions: { database: orders, cause: locks, sessions: [4711-7f3a], clients: [Job/backfill], summary: { en: Job/backfill holds a lock. } }
+    responders: []
+    expect: { outcome: handed-over, ran: [], message: The registry refuses }
+  - name: a lock is named even where no session may be ended
+    answers:
+      why: { causes: [] }
+      sql.sessions: { database: orders, cause: locks, summary: { en: Job/backfill holds a lock. } }
+    responders: []
+    expect: { outcome: handed-over, states: { database/reported: done }, message: Job/backfill holds a lock }

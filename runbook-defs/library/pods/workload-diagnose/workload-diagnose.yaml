@@ -7,7 +7,7 @@ summary: >-
   up to three causes. After approval of each, it rolls a release back, raises a memory limit, CPU limit or quota, adds replicas,
   restarts pods, uncordons nodes, removes a taint, or puts back a field such as a Service's selector. A form confirms a value
   that is only a suggestion. Then it checks that the cause stays gone, and measures that the harm is gone. A filling volume, a
-  bad node or a fault in Git is handed over to its runbook; other causes, and fields that a controller would revert, with instructions.
+  bad node, a database lock or a fault in Git is handed over to its runbook; other causes, and fields that a controller would revert, with instructions.
   Finding no cause is not an all-clear.
 symptoms:
   - service has a high error rate
@@ -80,6 +80,11 @@ decide:
   - set:
       own: vars.related.filter(c, fixChoice(c) in ["own", "protected"])
       fixes: vars.related.filter(c, fixChoice(c) == "own" || params.protected && fixChoice(c) == "protected")
+  - set:                                  # a lock logs no error itself, so it shows as one of these, or as no cause at all
+      mayBeLock: >-
+        size(vars.own) == 0 && params.only == ""
+        && vars.related.all(c, c.kind in ["database", "server", "connection-limit", "dependency", "slow", "readiness-probe"])
+  - { id: database, when: vars.mayBeLock, run: db-sessions-check, with: { namespace: "${params.namespace}", workload: "${params.workload}" } }
   - id: nothing
     when: size(vars.related) == 0
     finish:

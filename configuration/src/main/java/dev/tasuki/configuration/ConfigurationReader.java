@@ -22,6 +22,7 @@ import dev.tasuki.configuration.reload.FileVersion;
 import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.KeysReader;
+import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.configuration.systems.ProbesReader;
 import dev.tasuki.configuration.systems.SystemsReader;
 import dev.tasuki.configuration.targets.Environments;
@@ -236,7 +237,8 @@ public final class ConfigurationReader {
             in.section(
                 "masking",
                 masking -> masking.values("patterns", ConfigurationReader::maskedPattern)),
-            in.section("telemetry", TelemetrySettings::read));
+            in.section("telemetry", TelemetrySettings::read),
+            in.named("databases", "a database", "the database ", DeclaredDatabase::read));
 
     OnCallScheduleReader.checkSystems(people, read.systems(), in);
     if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {

@@ -15,6 +15,7 @@ import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.systems.ProbeSettings;
 import dev.tasuki.configuration.targets.AccountLimits;
@@ -85,13 +86,15 @@ public record TasukiConfiguration(
     OutboundSettings outbound,
     Optional<ConsoleSettings> console,
     List<String> maskedPatterns,
-    TelemetrySettings telemetry) {
+    TelemetrySettings telemetry,
+    SortedMap<String, DeclaredDatabase> databases) {
   public TasukiConfiguration {
     runbooks = List.copyOf(runbooks);
     maskedPatterns = List.copyOf(maskedPatterns);
     clusters = sorted(clusters);
     accounts = sorted(accounts);
     rings = sorted(rings);
+    databases = sorted(databases);
     freezes = sorted(freezes);
   }
 

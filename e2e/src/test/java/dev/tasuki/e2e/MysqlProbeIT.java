@@ -3,23 +3,14 @@ package dev.tasuki.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.probe.SqlProbe;
-import dev.tasuki.configuration.installation.Ports;
 import dev.tasuki.configuration.systems.ProbeSettings.DatabaseTls;
 import dev.tasuki.e2e.documents.ShownConfiguration;
-import dev.tasuki.sandbox.process.ChildProcess;
-import dev.tasuki.sandbox.tools.ToolsCache;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 @OnlyInKillMatrix
 final class MysqlProbeIT {
   private static final String PASSWORD = "pass:word-of-mariadb";
-  private static final int PORT = Ports.free();
 
   private static final String TABLES =
       """
@@ -38,50 +28,18 @@ final class MysqlProbeIT {
           + ShownConfiguration.PROBE_TABLE.text();
 
   @TempDir static Path folder;
-  private static ChildProcess server;
+  @AutoClose private static LocalMariadb server;
 
-  private final ProbedDatabase on =
-      new ProbedDatabase("mysql", PORT, folder.resolve("tls.crt"), "shop", PASSWORD);
+  private ProbedDatabase on;
 
   @BeforeAll
   static void start() throws Exception {
-    Path tool =
-        new ToolsCache(SharedSandbox.home(), System.getenv(), System.out::println, Locale.ENGLISH)
-            .fetchMariadb();
-    var _ = ServerCertificate.in(folder);
-    Path log = folder.resolve("log");
-    List<String> command =
-        List.of(
-            tool.resolve("mariadbd").toString(),
-            "--no-defaults",
-            "--user=" + System.getProperty("user.name"),
-            "--datadir=" + Files.createDirectory(folder.resolve("data")),
-            "--socket=socket",
-            "--bind-address=127.0.0.1",
-            "--port=" + PORT,
-            "--skip-grant-tables",
-            "--character-set-server=utf8mb4",
-            "--innodb-log-file-size=4M",
-            "--ssl-cert=" + folder.resolve("tls.crt"),
-            "--ssl-key=" + folder.resolve("tls.key"),
-            "--init-file=" + Files.writeString(folder.resolve("tables.sql"), TABLES));
-    var libraries = new TreeMap<>(Map.of("LD_LIBRARY_PATH", tool.resolve("lib").toString()));
-    server =
-        ChildProcess.start(new ChildProcess.Launch("mariadb", command, libraries, log))
-            .awaitReady(Duration.ofMinutes(3), () -> serves(log));
+    server = new LocalMariadb(folder, TABLES);
   }
 
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  private static boolean serves(Path log) {
-    try {
-      return Files.readString(log, StandardCharsets.ISO_8859_1).contains("ready for connections");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  @BeforeEach
+  void declare() {
+    on = new ProbedDatabase("mysql", server.port, folder.resolve("tls.crt"), "shop", PASSWORD);
   }
 
   @Test

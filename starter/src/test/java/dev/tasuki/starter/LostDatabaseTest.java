@@ -186,6 +186,7 @@ final class LostDatabaseTest {
         it.outbound(),
         it.console(),
         it.maskedPatterns(),
-        it.telemetry());
+        it.telemetry(),
+        it.databases());
   }
 }

@@ -352,7 +352,8 @@ final class StarterFixture implements AutoCloseable {
         OutboundSettings.UNSET,
         Optional.empty(),
         List.of(),
-        TelemetrySettings.NONE);
+        TelemetrySettings.NONE,
+        new TreeMap<>());
   }
 
   static Keys keys() {

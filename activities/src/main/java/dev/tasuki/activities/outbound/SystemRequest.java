@@ -167,7 +167,34 @@ public final class SystemRequest {
     return client.inTurn(() -> transfer(built(url.build()), limit, mebibytes));
   }
 
-  /** Likewise fences, and sends a change of any content. */
+  /**
+   * Reads a text for which the system redirects to a signed address, which may be on another host.
+   * That host gets none of this request's headers.
+   *
+   * @throws SystemFailure unless there is such an address, and it gives the whole text
+   */
+  public String readLinkedText(int mebibytes) {
+    Request request = built(url.build());
+    KnownSecrets secrets = client.secretsWith(request.headers());
+    OutboundHttp.Received received = client.inTurn(() -> send(request));
+    if (received.status() >= 400) {
+      throw HttpFailures.of(
+          client.name(),
+          received.status(),
+          received.headers(),
+          received.cut() ? "" : secrets.removedFrom(received.text()));
+    }
+    HttpUrl link =
+        Optional.ofNullable(received.headers().get("Location"))
+            .map(request.url()::resolve)
+            .filter(to -> to.isHttps() || !request.isHttps())
+            .orElseThrow(() -> HttpFailures.unexpected(client.name(), "Location"));
+    SystemRequest linked =
+        new SystemRequest(client, "GET", link.newBuilder()).header("Accept", "*/*");
+    return secrets.removedFromData(linked.download(client.limit(), mebibytes).body().utf8());
+  }
+
+  /** As {@link #download}, but it fences, and sends a change of any content. */
   public OutboundHttp.Bytes upload(Attempt attempt) {
     return change(attempt, request -> transfer(request, client.limit(), MOST_MEBIBYTES));
   }

@@ -1,7 +1,6 @@
 package dev.tasuki.activities.probe;
 
 import dev.tasuki.activities.outbound.BoundedSockets;
-import dev.tasuki.catalogue.probe.SqlProbe.Input;
 import dev.tasuki.configuration.outbound.Authorities;
 import dev.tasuki.configuration.systems.ProbeSettings.AllowedHosts;
 import dev.tasuki.configuration.systems.ProbeSettings.DatabaseTls;
@@ -24,19 +23,22 @@ enum SqlEngine {
   private static final String SOCKETS = BoundedSockets.class.getName();
 
   /** Adds the driver's settings to user and password, and connects. */
-  Connection connect(Input input, AllowedHosts allowed, Properties settings, BoundedSockets sockets)
+  Connection connect(
+      String server,
+      String database,
+      AllowedHosts allowed,
+      Properties settings,
+      BoundedSockets sockets)
       throws SQLException, IOException {
-    String server = input.host() + ":" + input.port();
     return switch (this) {
       case POSTGRES ->
           sockets.connect(
-              "jdbc:postgresql://" + server + "/" + input.database(), postgres(allowed, settings));
+              "jdbc:postgresql://" + server + "/" + database, postgres(allowed, settings));
       case MYSQL ->
-          sockets.connect(
-              "jdbc:mariadb://" + server + "/" + input.database(), mysql(allowed, settings));
+          sockets.connect("jdbc:mariadb://" + server + "/" + database, mysql(allowed, settings));
       case SQLSERVER ->
           sqlServer(
-              "jdbc:sqlserver://" + server + ";databaseName=" + input.database(),
+              "jdbc:sqlserver://" + server + ";databaseName=" + database,
               allowed,
               settings,
               sockets);

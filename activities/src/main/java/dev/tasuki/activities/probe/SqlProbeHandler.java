@@ -60,7 +60,13 @@ public record SqlProbeHandler(ProbeHosts hosts, ProbeSecrets secrets)
     boolean truncated = false;
     try {
       BoundedSockets sockets = host.sockets(input.timeout());
-      try (Connection connection = engine.connect(input, host.entry(), login, sockets);
+      try (Connection connection =
+              engine.connect(
+                  input.host() + ":" + input.port(),
+                  input.database(),
+                  host.entry(),
+                  login,
+                  sockets);
           Statement statement = connection.createStatement()) {
         server = sockets.address().getAddress().getHostAddress();
         connection.setAutoCommit(false);
@@ -137,7 +143,7 @@ public record SqlProbeHandler(ProbeHosts hosts, ProbeSecrets secrets)
     }
   }
 
-  private static Properties login(String reference, String secret) {
+  static Properties login(String reference, String secret) {
     List<String> parts =
         secret.stripLeading().startsWith("{") ? fields(secret) : List.of(secret.split(":", 2));
     if (parts.size() != 2 || parts.contains("")) {

@@ -1,11 +1,15 @@
 package dev.tasuki.activities.shipped;
 
 import dev.tasuki.activities.aws.call.AwsCalls;
+import dev.tasuki.activities.database.EndSessionsHandler;
+import dev.tasuki.activities.database.ReadSessionsHandler;
 import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.knowledge.ChangeFreezeHandler;
 import dev.tasuki.activities.knowledge.DescribeServiceHandler;
 import dev.tasuki.activities.knowledge.MatchRunbooksHandler;
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.outbound.Systems;
+import dev.tasuki.activities.probe.DatabaseConnections;
 import dev.tasuki.activities.probe.DnsLookupHandler;
 import dev.tasuki.activities.probe.HttpProbeHandler;
 import dev.tasuki.activities.probe.InspectTlsHandler;
@@ -26,6 +30,7 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.policy.Freeze;
 import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.configuration.systems.DeclaredDatabase;
 import dev.tasuki.configuration.systems.ProbeSettings;
 import dev.tasuki.record.Target;
 import dev.tasuki.runbook.library.Library;
@@ -47,6 +52,7 @@ import java.util.function.Supplier;
  */
 public record InstallationHandlers(
     ProbeSettings probes,
+    Map<String, DeclaredDatabase> databases,
     Secrets secrets,
     Addressees people,
     Supplier<Library> library,
@@ -59,6 +65,7 @@ public record InstallationHandlers(
   public static final InstallationHandlers NONE =
       new InstallationHandlers(
           ProbeSettings.NONE,
+          Map.of(),
           Secrets.of(Map.of()),
           Addressees.NOBODY,
           () -> Library.load(List.of(), StandardCatalogue.get()),
@@ -83,6 +90,7 @@ public record InstallationHandlers(
       IncidentRouting routing) {
     return new InstallationHandlers(
         configuration.probes(),
+        configuration.databases(),
         secrets,
         new Addressees(configuration::people, configuration.language(), InstantSource.system()),
         () -> Library.load(configuration, StandardCatalogue.get()),
@@ -118,5 +126,13 @@ public record InstallationHandlers(
                 posting,
                 new SendNotificationHandler(posting, people),
                 new OpenChannelHandler(slack.get(), people)));
+  }
+
+  List<ActionHandler<?, ?>> onDatabases(Systems systems, AwsCalls aws, KubernetesClients clusters) {
+    DatabaseConnections connections =
+        new DatabaseConnections(systems.guard(), new ProbeSecrets(secrets, aws));
+    return List.of(
+        new ReadSessionsHandler(databases, places, connections, clusters),
+        new EndSessionsHandler(databases, connections, clusters));
   }
 }

@@ -60,6 +60,7 @@ import dev.tasuki.activities.kubernetes.pod.PodExposureHandler;
 import dev.tasuki.activities.kubernetes.pod.PrunePodsHandler;
 import dev.tasuki.activities.kubernetes.pod.QuarantinePodsHandler;
 import dev.tasuki.activities.kubernetes.pod.ReleasePodsHandler;
+import dev.tasuki.activities.kubernetes.workload.CopyJobHandler;
 import dev.tasuki.activities.kubernetes.workload.InspectWorkloadHandler;
 import dev.tasuki.activities.kubernetes.workload.RestartHandler;
 import dev.tasuki.activities.kubernetes.workload.RolloutHandler;
@@ -129,6 +130,7 @@ public final class ShippedHandlers {
             new PodLogsHandler(clusters, works),
             new PrunePodsHandler(clusters, clock),
             new StartCronJobHandler(clusters),
+            new CopyJobHandler(clusters),
             new QuarantinePodsHandler(clusters),
             new ReadMetricHandler(aws, clock),
             new ReleasePodsHandler(clusters),
@@ -162,6 +164,7 @@ public final class ShippedHandlers {
         .on(monitoring.systems(), aws)
         .with(SystemHandlers.on(monitoring, aws))
         .with(GitHandlers.on(clusters, repositories, clock))
+        .with(installation.onDatabases(monitoring.systems(), aws, clusters))
         .with(handlers)
         .with(TypedAwsHandlers.on(aws, clock));
   }

@@ -13,6 +13,7 @@ import dev.tasuki.activities.systems.monitoring.SilenceHandler;
 import dev.tasuki.activities.systems.monitoring.UnsilenceHandler;
 import dev.tasuki.activities.systems.pager.PagerEventHandler;
 import dev.tasuki.activities.systems.pager.PagerIncidentHandler;
+import dev.tasuki.activities.systems.pipeline.FailedStepHandler;
 import dev.tasuki.activities.systems.pipeline.PipelineHandler;
 import dev.tasuki.activities.systems.ticket.CreateTicketHandler;
 import dev.tasuki.activities.systems.ticket.FindTicketsHandler;
@@ -45,6 +46,7 @@ public final class SystemHandlers {
         new FindTicketsHandler(trackers),
         new HttpRequestHandler(systems),
         PipelineHandler.github(systems),
+        new FailedStepHandler(systems),
         PipelineHandler.gitlab(systems),
         PipelineHandler.codePipeline(systems, aws));
   }

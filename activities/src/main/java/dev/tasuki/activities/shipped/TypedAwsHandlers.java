@@ -12,6 +12,7 @@ import dev.tasuki.activities.aws.action.iam.ActivateAccessKeyHandler;
 import dev.tasuki.activities.aws.action.iam.ContainPrincipalHandler;
 import dev.tasuki.activities.aws.action.iam.DeactivateAccessKeyHandler;
 import dev.tasuki.activities.aws.action.iam.ReleasePrincipalHandler;
+import dev.tasuki.activities.aws.action.path.TracePathHandler;
 import dev.tasuki.activities.aws.action.query.QueryAthenaHandler;
 import dev.tasuki.activities.aws.action.query.QueryLogsHandler;
 import dev.tasuki.activities.aws.action.rds.CutOverDatabaseHandler;
@@ -19,9 +20,11 @@ import dev.tasuki.activities.aws.action.rds.RestoreDatabaseHandler;
 import dev.tasuki.activities.aws.action.route53.ShiftTrafficHandler;
 import dev.tasuki.activities.aws.action.s3.RestoreVersionsHandler;
 import dev.tasuki.activities.aws.action.s3.RevertRestoreHandler;
+import dev.tasuki.activities.aws.action.scheduler.SetScheduleStateHandler;
 import dev.tasuki.activities.aws.action.ssm.RunAutomationHandler;
 import dev.tasuki.activities.aws.action.ssm.RunCommandHandler;
 import dev.tasuki.activities.aws.action.support.SupportCaseHandler;
+import dev.tasuki.activities.aws.action.trail.VerifyTrailHandler;
 import dev.tasuki.activities.aws.call.AwsCalls;
 import dev.tasuki.activities.aws.diagnosis.DiagnoseAwsHandler;
 import dev.tasuki.activities.aws.diagnosis.DiagnoseDatabaseHandler;
@@ -61,11 +64,14 @@ public final class TypedAwsHandlers {
         new RevertRestoreHandler(steps),
         new RunAutomationHandler(steps),
         new RunCommandHandler(steps),
+        new SetScheduleStateHandler(steps),
         new ShiftTrafficHandler(steps),
         new SnapshotSetHandler(steps),
         new SupportCaseHandler(steps),
+        new TracePathHandler(steps),
         new UpdateAddonHandler(steps),
         new UpdateClusterHandler(steps),
-        new UpdateNodegroupHandler(steps));
+        new UpdateNodegroupHandler(steps),
+        new VerifyTrailHandler(steps));
   }
 }

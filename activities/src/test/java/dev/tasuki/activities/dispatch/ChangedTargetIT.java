@@ -100,6 +100,7 @@ class ChangedTargetIT {
               Map.entry("kubernetes.set-field", "SetFieldIT"),
               Map.entry("kubernetes.set-resources", PODS),
               Map.entry("kubernetes.start-cronjob", PODS),
+              Map.entry("kubernetes.copy-job", PODS),
               Map.entry("kubernetes.taint-node", WORKLOADS),
               Map.entry("kubernetes.untaint-node", WORKLOADS),
               Map.entry("mesh.check", "ToolJobsIT"),
@@ -164,6 +165,8 @@ class ChangedTargetIT {
             contract ->
                 SystemHandlers.on(MonitoringApis.NONE, SdkCalls.NONE).stream()
                     .noneMatch(handler -> handler.contract().name().equals(contract.name())))
+        // DatabaseSessionCases changes its server and its sessions, on real databases.
+        .filter(contract -> !contract.name().equals("sql.end-sessions"))
         // GitActionsIT changes each of their facts, on the fakes of the sandbox and on Gitea.
         .filter(contract -> !contract.name().startsWith("git."))
         // InterruptedAwsActionsIT has a row for each of these, and changes each of its facts.

@@ -31,6 +31,7 @@ class FieldHandlersTest {
               "NodeLogsHandler",
               "RunJobHandler",
               "StartCronJobHandler",
+              "CopyJobHandler",
               "CheckMeshHandler",
               "HelmHistoryHandler"),
           "It leaves a request for a controller, in a field that no manifest has.",

@@ -28,7 +28,7 @@ public final class ProbesReader {
           "[A-Za-z_]\\w{0,62}(?:\\.[A-Za-z_]\\w{0,62})?",
           "name of a table",
           "write one such as tasuki_probe");
-  private static final SortedMap<String, DatabaseTls> TLS =
+  static final SortedMap<String, DatabaseTls> TLS =
       new TreeMap<>(
           Map.of(
               "verify",
@@ -52,12 +52,7 @@ public final class ProbesReader {
         in.requiredValues("hosts", HOST),
         ports(in),
         in.value("certificate-authority", ValueForms::path),
-        in.values(
-            "secrets",
-            ValueForms.secret(
-                "secrets",
-                "secret:(?:env|file|aws-secretsmanager)/\\S+",
-                "write secret:env/NAME, secret:file/PATH or secret:aws-secretsmanager/ID")),
+        in.values("secrets", secret("secrets")),
         in.value("account", Kind.ACCOUNT).orElse(""),
         in.yaml().word("database-tls", TLS).orElse(DatabaseTls.VERIFY),
         in.value("probe-table", TABLE));
@@ -81,5 +76,12 @@ public final class ProbesReader {
             return in.isNo(value, "IP address", "write one such as 10.0.0.2");
           }
         });
+  }
+
+  static ValueForm<String> secret(String key) {
+    return ValueForms.secret(
+        key,
+        "secret:(?:env|file|aws-secretsmanager)/\\S+",
+        "write secret:env/NAME, secret:file/PATH or secret:aws-secretsmanager/ID");
   }
 }

@@ -213,10 +213,11 @@ public final class ProposedFix {
   }
 
   public static ProposedFix rerun(Workload job) {
+    String cronJob = job.resource().owner().replace("CronJob/", "");
     return new ProposedFix(
         Fix.Action.RERUN,
         job.resource(),
-        Text.of("diagnosis.fix-rerun", job.resource().owner().replace("CronJob/", "")));
+        Text.of("diagnosis.fix-rerun", cronJob.isEmpty() ? job.resource().name() : cronJob));
   }
 
   /**

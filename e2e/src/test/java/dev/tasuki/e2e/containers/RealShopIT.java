@@ -40,31 +40,11 @@ final class RealShopIT {
 
   @BeforeAll
   static void open() throws IOException, URISyntaxException, ClassNotFoundException {
-    Path driver =
-        Path.of(
-            Class.forName("org.postgresql.Driver")
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toURI());
-    String shop =
-        Files.readString(resource("/shop/shop.yaml"))
-            .replace("<lib64>", Files.exists(Path.of("/lib64")) ? "/lib64" : "/lib")
-            .replace("<postgresql>", NeedsContainers.TOOLS.fetchPostgresql().toString())
-            .replace("<nginx>", NeedsContainers.TOOLS.fetchNginx().toString())
-            .replace("<java>", System.getProperty("java.home"))
-            .replace("<driver>", driver.toString());
     cluster = NeedsContainers.cluster(folder);
     kubectl = cluster.kubectl();
     List<String> shops = List.of(HEALTHY, READ_ONLY, MIGRATED);
     for (String namespace : shops) {
-      kubectl.apply(namespace, shop);
-      kubectl.run(
-          "create",
-          "configmap",
-          "classes",
-          "--namespace=" + namespace,
-          "--from-file=" + resource("ShopApi.class"));
+      deploy(kubectl, namespace);
     }
     for (String namespace : shops) {
       kubectl.awaitCondition(namespace, "deployment/web", "Available");
@@ -201,5 +181,30 @@ final class RealShopIT {
 
   private static Path resource(String name) throws URISyntaxException {
     return Path.of(RealShopIT.class.getResource(name).toURI());
+  }
+
+  static void deploy(Kubectl kubectl, String namespace)
+      throws IOException, URISyntaxException, ClassNotFoundException {
+    Path driver =
+        Path.of(
+            Class.forName("org.postgresql.Driver")
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+    String shop =
+        Files.readString(resource("/shop/shop.yaml"))
+            .replace("<lib64>", Files.exists(Path.of("/lib64")) ? "/lib64" : "/lib")
+            .replace("<postgresql>", NeedsContainers.TOOLS.fetchPostgresql().toString())
+            .replace("<nginx>", NeedsContainers.TOOLS.fetchNginx().toString())
+            .replace("<java>", System.getProperty("java.home"))
+            .replace("<driver>", driver.toString());
+    kubectl.apply(namespace, shop);
+    kubectl.run(
+        "create",
+        "configmap",
+        "classes",
+        "--namespace=" + namespace,
+        "--from-file=" + resource("ShopApi.class"));
   }
 }

@@ -39,14 +39,18 @@ final class WholeLibraryTest {
     assertThat(scenarios)
         .allSatisfy(scenario -> assertThat(scenario.story()).containsOnlyKeys("en", "ja"));
     // These fix nothing; WholeNightIT, DrillIT and CriticalAlertsIT run them. Those that track a
-    // temporary measure are started in the scenario of the runbook that takes it.
+    // temporary measure are started in the scenario of the runbook that takes it. TracePathIT has
+    // the faults of a network path.
     assertThat(scenarios)
         .extracting(FailureScenario::runbook)
         .hasSameElementsAs(
             SHIPPED.keySet().stream()
+                // DatabaseLockIT runs it, since its clients have to be real pods.
+                .filter(id -> !id.equals("db-sessions-end"))
                 .filter(
                     id ->
-                        !id.matches("(incident|drill)-.*|.*-track|(cluster|aws-resource)-diagnose"))
+                        !id.matches(
+                            "(incident|drill)-.*|.*-track|(cluster|aws-resource|network-path)-diagnose"))
                 .toList());
     assertThat(ScenarioFiles.names())
         .contains("crashloop", "node", "db", "leaked-key", "bad-deploy", "volume", "cost");

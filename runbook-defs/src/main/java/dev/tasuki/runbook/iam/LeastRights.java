@@ -30,6 +30,8 @@ public final class LeastRights {
       Map.of(
           "StringEquals",
           Map.of("iam:PassedToService", List.of("eks.amazonaws.com", "pods.eks.amazonaws.com")));
+  private static final Map<String, Object> TO_SCHEDULER =
+      Map.of("StringEquals", Map.of("iam:PassedToService", List.of("scheduler.amazonaws.com")));
   static final String DOCTOR = "tasuki doctor";
 
   private final Account account;
@@ -138,6 +140,8 @@ public final class LeastRights {
       if (name.startsWith("kms:")
           || (call.facts().action().startsWith("aws.athena.") && !name.startsWith("athena:"))) {
         acting.allowByService(name);
+      } else if (name.equals(PASS_ROLE) && actions.contains("scheduler:UpdateSchedule")) {
+        acting.allow(PASS_ROLE, List.of(scope.principal("role/*")), TO_SCHEDULER, runbook);
       } else if (name.equals(PASS_ROLE)) {
         passRole(acting, changed(call), runbook);
       } else if (!action.access().orElse("").matches("List|Read")) {

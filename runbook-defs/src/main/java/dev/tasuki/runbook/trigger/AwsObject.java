@@ -52,7 +52,7 @@ record AwsObject(String type, String id) {
               "elasticloadbalancing",
               "loadbalancer/(.+)"),
           new Type("search-domain", "domainname", "es", "domain/(.+)"),
-          new Type("api", "apiname", "apigateway", "/restapis/([^/]+).*"),
+          new Type("api", "apiname,apiid", "apigateway", "/(?:rest)?apis/([^/]+).*"),
           new Type("volume", "volumeid", "ec2", "volume/(.+)"),
           new Type("file-system", "filesystemid", "elasticfilesystem", "file-system/(.+)"),
           new Type("instance", "instanceid", "ec2", "instance/(.+)"),

@@ -306,8 +306,8 @@ function-fails:
 api-gateway-errors:
   means: An API of API Gateway fails or is slow
   about: aws
-  metric: awsapigateway([45]xxerror|(integration)?latency)
-  examples: [AWS/ApiGateway/5XXError, AWS/ApiGateway/4XXError, AWS/ApiGateway/Latency]
+  metric: awsapigateway([45]xx(error)?|(integration)?latency)
+  examples: [AWS/ApiGateway/5XXError, AWS/ApiGateway/4XXError, AWS/ApiGateway/5xx, AWS/ApiGateway/Latency]
 queue-backlog:
   means: Messages pile up in an SQS queue
   about: aws

@@ -319,7 +319,9 @@ final class ScenarioRun {
         .filter(request -> request.changed() && request.at().isAfter(began))
         .sorted(Comparator.comparing(ChangingRequest::at))
         .map(ChangingRequest::effect)
-        .filter(effect -> !ONLY_LOOKS.matcher(operation(effect)).matches())
+        .filter(
+            effect ->
+                stopsAt(operation(effect)) || !ONLY_LOOKS.matcher(operation(effect)).matches())
         .toList();
   }
 

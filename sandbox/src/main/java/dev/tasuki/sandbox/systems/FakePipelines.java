@@ -75,6 +75,23 @@ final class FakePipelines {
               "https://github.example.com/acme/shop/actions/runs/" + id));
     }
 
+    ObjectNode job() {
+      ObjectNode step =
+          object(
+              Map.of(
+                  "name",
+                  "Run the tests",
+                  "conclusion",
+                  status("", "failure"),
+                  "started_at",
+                  "2026-01-01T03:00:00Z",
+                  "completed_at",
+                  "2026-01-01T03:00:09Z"));
+      ObjectNode job = step.deepCopy().put("id", id).put("name", "build");
+      job.putArray("steps").add(step);
+      return job;
+    }
+
     Map<String, Object> inGitlab() {
       return Map.of(
           "id",
@@ -113,10 +130,29 @@ final class FakePipelines {
       request.numbered(workflows).rerun(request);
       return json(201, Map.of());
     }
+    if (request.is("GET" + GITHUB + "/actions/runs/(\\d+)/jobs")) {
+      return json(200, Map.of("jobs", List.of(request.numbered(workflows).job())));
+    }
+    if (request.is("GET" + GITHUB + "/actions/jobs/(\\d+)/logs")) {
+      return empty(302)
+          .with("Location", "/job-logs/" + request.numbered(workflows).id + "?sig=signed");
+    }
     if (request.is("GET" + GITHUB + "/actions/runs/(\\d+)")) {
       return json(200, request.numbered(workflows).lookedAt().inGithub());
     }
     return request.is("GET" + GITHUB) ? json(200, Map.of("id", 1)) : empty(404);
+  }
+
+  /** GitHub's storage goes by the signature of the address, and refuses GitHub's token. */
+  static Response jobLog(ReceivedRequest request) {
+    request.expectHeader("authorization", "", 401);
+    check(request.query("sig", "").equals("signed"), 403, "AuthenticationFailed");
+    return Response.text(
+        200,
+        """
+        2026-01-01T03:00:08.2000000Z Error: connect ETIMEDOUT 192.0.2.7:443
+        2026-01-01T03:00:09.3000000Z ##[error]Process completed with exit code 1.
+        """);
   }
 
   Response gitlab(ReceivedRequest request) {

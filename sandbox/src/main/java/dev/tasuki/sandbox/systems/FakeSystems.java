@@ -129,6 +129,7 @@ public final class FakeSystems implements AutoCloseable {
           request.expectHeader("x-github-api-version", "2022-11-28", 400);
           yield request.is(".*/issues.*") ? issues.answer(request) : pipelines.github(request);
         }
+        case "job-logs" -> FakePipelines.jobLog(request);
         case "gitlab" -> {
           request.expectHeader("authorization", "Bearer " + token, 401);
           yield pipelines.gitlab(request);

@@ -126,7 +126,7 @@ public final class NeededSystems {
           new Need(
               project,
               List.of(SystemKind.JIRA_CLOUD, SystemKind.JIRA_DATA_CENTER, SystemKind.GITHUB));
-      case "github.workflow" -> new Need(project, List.of(SystemKind.GITHUB));
+      case "github.workflow", "github.failed-step" -> new Need(project, List.of(SystemKind.GITHUB));
       case "gitlab.pipeline" -> new Need(project, List.of(SystemKind.GITLAB));
       case "codepipeline.execution" -> new Need(project, List.of(SystemKind.CODEPIPELINE));
       case "http.request" -> new Need("", List.of(SystemKind.HTTP));

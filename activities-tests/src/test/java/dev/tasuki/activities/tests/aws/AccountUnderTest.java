@@ -38,7 +38,7 @@ final class AccountUnderTest implements AutoCloseable {
       read: { role: "arn:aws:iam::123456789012:role/tasuki-read" }, \
       change: { role: "arn:aws:iam::123456789012:role/ops/tasuki-change", external-id: "env:OUTER" }""";
 
-  final FakeAws aws = FakeAwsSetup.alone();
+  final FakeAws aws;
   final TasukiConfiguration configuration;
   final ConfiguredAccounts accounts;
   final SdkCalls calls;
@@ -50,6 +50,11 @@ final class AccountUnderTest implements AutoCloseable {
   private int steps;
 
   AccountUnderTest(Path folder, String keys) throws IOException {
+    this(FakeAwsSetup.alone(), folder, keys);
+  }
+
+  AccountUnderTest(FakeAws aws, Path folder, String keys) throws IOException {
+    this.aws = aws;
     String place =
         "regions: [eu-west-1], endpoint: \"%s\", access-key-id: \"env:ID\", secret-access-key: \"env:KEY\""
             .formatted(aws.url());

@@ -72,7 +72,7 @@ class InterruptedAwsActionsIT {
                 .map(handler -> handler.contract().name())
                 // These only read and resume nothing, and have tests of their own.
                 .filter(name -> ComposedRead.of(name).isEmpty())
-                .filter(name -> !name.endsWith(".diagnose"))
+                .filter(name -> !name.matches(".*[.](diagnose|verify|trace-path)"))
                 .toList());
   }
 

@@ -9,6 +9,7 @@ import dev.tasuki.activity.Hand.Outcome;
 import dev.tasuki.attempt.Look;
 import dev.tasuki.catalogue.kubernetes.ForceDeletePod;
 import dev.tasuki.catalogue.kubernetes.PrunePods;
+import dev.tasuki.catalogue.kubernetes.workload.CopyJob;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources;
 import dev.tasuki.catalogue.kubernetes.workload.StartCronJob;
 import dev.tasuki.sandbox.recorded.RecordedStatus;
@@ -141,6 +142,55 @@ class PodHandlersIT {
     assertThat(
             job.getTemplate().getSpec().getContainers().getFirst().getEnv().getFirst().getValue())
         .isEqualTo("hunter2");
+  }
+
+  @Test
+  void aFailedJobIsCopiedOnceAsApprovedEvenIfItExpiresMeanwhile() {
+    shop.create(
+        """
+        apiVersion: batch/v1
+        kind: Job
+        metadata: { name: migrate }
+        spec:
+          suspend: true
+          activeDeadlineSeconds: 1
+          template:
+            metadata: { labels: { app.kubernetes.io/instance: shop } }
+            spec:
+              restartPolicy: Never
+              nodeSelector: { pool: none }
+              containers: [ { name: main, image: nothing, env: [ { name: KEY, value: hunter2 } ] } ]
+        """);
+    var jobs = shop.client().batch().v1().jobs().inNamespace(shop.namespace());
+    var source = jobs.withName("migrate");
+    CopyJob.Input input = new CopyJob.Input(shop.namespace(), "migrate", "again");
+    HandlersOnCluster handlers = onCluster.handlersOf(CopyJob.CONTRACT);
+    assertThatThrownBy(() -> handlers.look(CopyJob.CONTRACT, input))
+        .hasMessageContaining("has not failed");
+    shop.edit(source, job -> job.getSpec().setSuspend(false));
+    shop.await(
+        () ->
+            source.get().getStatus().getConditions().stream()
+                .anyMatch(it -> it.getType().equals("Failed")));
+    Look before = handlers.look(CopyJob.CONTRACT, input);
+    shop.edit(source, job -> job.getSpec().setActiveDeadlineSeconds(600L));
+    assertStale(() -> handlers.act(CopyJob.CONTRACT, input, RealAttempt.approved(before.facts())));
+
+    Look look = handlers.look(CopyJob.CONTRACT, input);
+    RealAttempt first = RealAttempt.approved(look.facts());
+    assertThat(handlers.act(CopyJob.CONTRACT, input, first).changed()).isTrue();
+    source.delete();
+    shop.await(() -> source.get() == null);
+
+    assertThat(handlers.act(CopyJob.CONTRACT, input, first.again()).changed()).isTrue();
+    onCluster.assertAccepted(1, "create", "jobs");
+    assertThat(look.toString()).doesNotContain("hunter2");
+    var copy = jobs.withName("again").get();
+    assertThat(copy.getMetadata().getLabels()).containsOnlyKeys("tasuki.dev/copy-of");
+    assertThat(copy.getSpec().getTemplate().getMetadata().getLabels())
+        .containsEntry("app.kubernetes.io/instance", "shop")
+        .containsEntry("job-name", "again");
+    assertThat(copy.getSpec().getTemplate().getSpec().toString()).contains("hunter2");
   }
 
   // A pod whose node is gone.

@@ -29,6 +29,7 @@ import dev.tasuki.catalogue.kubernetes.node.NodeLogs;
 import dev.tasuki.catalogue.kubernetes.node.TaintNode;
 import dev.tasuki.catalogue.kubernetes.node.UncordonNode;
 import dev.tasuki.catalogue.kubernetes.node.UntaintNode;
+import dev.tasuki.catalogue.kubernetes.workload.CopyJob;
 import dev.tasuki.catalogue.kubernetes.workload.Restart;
 import dev.tasuki.catalogue.kubernetes.workload.Rollout;
 import dev.tasuki.catalogue.kubernetes.workload.Scale;
@@ -131,6 +132,22 @@ class UntouchableIT {
     SHOP.create(
         """
         apiVersion: batch/v1
+        kind: Job
+        metadata: { name: %s, labels: { %s: tasuki } }
+        spec:
+          activeDeadlineSeconds: 1
+          parallelism: 0
+          template: { spec: { restartPolicy: Never, containers: [ { name: main, image: nothing } ] } }
+        """
+            .formatted(APP, OURS));
+    var job = SHOP.client().batch().v1().jobs().inNamespace(SHOP.namespace()).withName(APP);
+    SHOP.await(
+        () ->
+            job.get().getStatus().getConditions().stream()
+                .anyMatch(it -> it.getType().equals("Failed")));
+    SHOP.create(
+        """
+        apiVersion: batch/v1
         kind: CronJob
         metadata: { name: %s, labels: { %s: tasuki } }
         spec:
@@ -230,6 +247,8 @@ class UntouchableIT {
         new Asked<>(
             PrunePods.CONTRACT,
             (namespace, _) -> new PrunePods.Input(namespace, "", Duration.ZERO, true)),
+        new Asked<>(
+            CopyJob.CONTRACT, (namespace, name) -> new CopyJob.Input(namespace, name, "again")),
         new Asked<>(
             StartCronJob.CONTRACT,
             (namespace, name) -> new StartCronJob.Input(namespace, name, "again")),

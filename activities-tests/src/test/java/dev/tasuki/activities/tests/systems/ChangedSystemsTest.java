@@ -13,6 +13,7 @@ import dev.tasuki.catalogue.alert.QueryPrometheus;
 import dev.tasuki.catalogue.alert.Silence;
 import dev.tasuki.catalogue.alert.Unsilence;
 import dev.tasuki.catalogue.http.HttpRequest;
+import dev.tasuki.catalogue.pipeline.ReadFailedStep;
 import dev.tasuki.catalogue.pipeline.RunPipeline;
 import dev.tasuki.catalogue.systems.CreateTicket;
 import dev.tasuki.catalogue.systems.FindTickets;
@@ -77,6 +78,7 @@ final class ChangedSystemsTest {
         new Use<>(GetTicket.CONTRACT, new GetTicket.Input("acme/shop#1")),
         new Use<>(FindTickets.CONTRACT, new FindTickets.Input("security", "", List.of(), true)),
         new Use<>(RunPipeline.GITHUB, PipelineHandlersTest.dispatch("deploy.yml", "main")),
+        new Use<>(ReadFailedStep.CONTRACT, new ReadFailedStep.Input("shop", "1")),
         new Use<>(RunPipeline.GITLAB, PipelineHandlersTest.dispatch("", "main")));
   }
 

@@ -158,6 +158,16 @@
   state:
     - { read: route53:ListResourceRecordSets, with: { hostedZoneId: Z0123456789 }, is: { resourceRecordSets.weight: 0 200 } }
   voided-by: { route53:ListResourceRecordSets: { ResourceRecordSets: [{ ResourceRecords: [{ Value: 192.0.2.9 }] }] } }
+- name: schedule
+  scenario: disabled-schedule
+  action: aws.scheduler.set-state
+  with: { schedule: shop-bill, from: DISABLED, to: ENABLED }
+  changes: [UpdateSchedule]
+  state:
+    - read: scheduler:GetSchedule
+      with: { name: shop-bill }
+      is: { state: ENABLED, scheduleExpressionTimezone: Asia/Tokyo, target.input: all-customers, flexibleTimeWindow.maximumWindowInMinutes: "10" }
+  voided-by: { scheduler:GetSchedule: { Target: { Input: other-customers } } }
 - name: command
   scenario: systems-manager
   action: aws.ssm.run-command

@@ -169,3 +169,12 @@
   guarded: look
   altered: { iam:SimulatePrincipalPolicy: { EvaluationResults: [{ EvalDecision: implicitDeny }] } }
   fails: lacks iam:PutRolePolicy
+- like: schedule
+  name: has ended
+  altered: { scheduler:GetSchedule: { EndDate: "2020-01-01T00:00:00Z" } }
+  fails: create a new one
+- like: schedule
+  name: a start in the past is not sent, since AWS refuses it
+  altered: { scheduler:GetSchedule: { StartDate: "2020-01-01T00:00:00Z" } }
+  play: { answers: [{ operation: scheduler:UpdateSchedule, when: { StartDate: "2020-01-01T00:00:00Z" }, error: ValidationException }] }
+  changes: [UpdateSchedule]

@@ -19,11 +19,11 @@ public record ListAlarmsHandler(AwsCalls aws) implements ReadingHandler<Input, O
   private static final int MOST = 2_000;
   private static final String USAGE = "AWS/Usage";
 
-  /** By namespace, the dimension that names the resource. */
+  /** By namespace, a pattern for the dimension that names the resource. */
   private static final Map<String, String> DIMENSIONS =
       Map.of(
           "AWS/ApiGateway",
-          "ApiName",
+          "ApiName|ApiId",
           "AWS/DynamoDB",
           "TableName",
           "AWS/ElastiCache",
@@ -80,7 +80,8 @@ public record ListAlarmsHandler(AwsCalls aws) implements ReadingHandler<Input, O
     String namespace = alarm.text("namespace");
     String value =
         alarm.items("dimensions").stream()
-            .filter(dimension -> dimension.text("name").equals(DIMENSIONS.get(namespace)))
+            .filter(
+                dimension -> dimension.text("name").matches(DIMENSIONS.getOrDefault(namespace, "")))
             .map(dimension -> dimension.text("value"))
             .findFirst()
             .orElse("");

@@ -16,8 +16,11 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.stream.Stream;
@@ -28,6 +31,7 @@ import software.amazon.awssdk.awscore.AwsRequest;
 import software.amazon.awssdk.awscore.AwsResponse;
 import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.core.SdkPojo;
 import software.amazon.awssdk.core.client.builder.SdkSyncClientBuilder;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
@@ -73,7 +77,7 @@ final class SdkClients implements AutoCloseable {
             timer);
   }
 
-  /** Throws what the SDK throws. */
+  /** Throws what the SDK throws. A stream that is answered becomes the field {@code body}. */
   AwsAnswer send(AwsCall call, AwsGrant grant, Transmission transmission) {
     AwsService service = AwsServices.of(call.service());
     AwsOperation operation = service.operation(call.operation());
@@ -91,18 +95,35 @@ final class SdkClients implements AutoCloseable {
     values.fill((SdkPojo) request, operation.input(), call.params(), "params");
     request.overrideConfiguration(
         own -> own.credentialsProvider(StaticCredentialsProvider.create(grant.credentials())));
-    AwsResponse response =
-        (AwsResponse)
-            ScopedValue.where(Transmission.CURRENT, transmission)
-                .call(() -> invoke(type, operation.sdkMethod(), answered, client, request.build()));
+    ScopedValue.Carrier sending = ScopedValue.where(Transmission.CURRENT, transmission);
+    SortedMap<String, Object> fields = new TreeMap<>();
+    AwsResponse response;
+    if (operation.streams()) {
+      ResponseBytes<?> download =
+          (ResponseBytes<?>)
+              sending.call(
+                  () ->
+                      invoke(
+                          type,
+                          operation.sdkMethod() + "AsBytes",
+                          ResponseBytes.class,
+                          client,
+                          request.build()));
+      response = (AwsResponse) download.response();
+      fields.put("body", Base64.getEncoder().encodeToString(download.asByteArrayUnsafe()));
+    } else {
+      response =
+          (AwsResponse)
+              sending.call(
+                  () -> invoke(type, operation.sdkMethod(), answered, client, request.build()));
+    }
+    fields.putAll(values.read(response, operation.output()));
     String id =
         response
             .sdkHttpResponse()
             .firstMatchingHeader(List.of("x-amz-request-id", "x-amzn-RequestId"))
             .orElseGet(response.responseMetadata()::requestId);
-    return new AwsAnswer(
-        values.read(response, operation.output()),
-        id.equals("UNKNOWN") ? "" : ShortText.of(id, 128));
+    return new AwsAnswer(fields, id.equals("UNKNOWN") ? "" : ShortText.of(id, 128));
   }
 
   private Object client(AwsService service, ClientKey key) {

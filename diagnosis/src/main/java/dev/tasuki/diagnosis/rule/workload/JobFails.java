@@ -77,6 +77,12 @@ public final class JobFails implements WorkloadRule {
                     job.resource().number("/spec/activeDeadlineSeconds")))
             : new Suspect(
                 CauseKind.JOB_FAILED, job.resource(), Text.of("diagnosis.job-failed", job, reason));
+    // A copy would have the same deadline, and batch-rerun runs none of its own Jobs again.
+    if (job.resource().owner().isEmpty()
+        && !reason.equals("DeadlineExceeded")
+        && !job.resource().name().endsWith("-rerun")) {
+      return suspect.fix(ProposedFix.rerun(job));
+    }
     if (!job.resource().owner().startsWith("CronJob/")) {
       return suspect.advise(Text.of("diagnosis.job-recreate"));
     }

@@ -1,0 +1,82 @@
+package dev.tasuki.activities.database;
+
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The sessions of PostgreSQL 10 or later. */
+record PostgresSessions(Connection connection) implements SessionServer {
+  /**
+   * Healthy programs wait for advisory locks to elect a leader, and an index that is built
+   * concurrently waits for virtual transactions without blocking anybody.
+   */
+  private static final String SESSIONS =
+      """
+      select pid, extract(epoch from backend_start)::text, coalesce(usename, ''), coalesce(host(client_addr), ''),
+             left(query, 200), coalesce(xact_start, state_change, backend_start), state = 'idle',
+             case when wait_event_type = 'Lock' and wait_event not in ('advisory', 'virtualxid') then pg_blocking_pids(pid)::int8[] else '{}' end
+      from pg_stat_activity
+      where backend_type = 'client backend' and pid <> pg_backend_pid() and usename is distinct from 'rdsadmin'
+      """;
+
+  private static final String SERVER =
+      """
+      select clock_timestamp(), pg_has_role('pg_read_all_stats', 'usage'),
+             current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
+      """;
+
+  @Override
+  public Listed list() throws SQLException {
+    List<DatabaseSession> sessions = new ArrayList<>();
+    try (Statement statement = connection.createStatement()) {
+      ResultSet row = statement.executeQuery(SESSIONS);
+      while (row.next()) {
+        List<Long> blockers = List.of((Long[]) row.getArray(8).getArray());
+        sessions.add(
+            new DatabaseSession(
+                row.getLong(1),
+                row.getString(2),
+                row.getString(3),
+                row.getString(4),
+                row.getString(5),
+                row.getObject(6, OffsetDateTime.class).toInstant(),
+                row.getBoolean(7),
+                !blockers.isEmpty(),
+                blockers));
+      }
+      ResultSet server = statement.executeQuery(SERVER);
+      if (!server.next() || !server.getBoolean(2)) {
+        // The sessions of other users would just be missing.
+        throw new RunbookException(RunbookError.TARGET_DENIED, Text.of("sessions.hidden"));
+      }
+      return new Listed(
+          server.getObject(1, OffsetDateTime.class).toInstant(), server.getLong(3), sessions);
+    }
+  }
+
+  /** One statement compares and ends. */
+  @Override
+  public boolean end(DatabaseSession session) throws SQLException {
+    try (PreparedStatement end =
+        connection.prepareStatement(
+            """
+        select pg_terminate_backend(pid) from pg_stat_activity
+        where pid = ? and extract(epoch from backend_start)::text = ? and coalesce(xact_start, state_change, backend_start) = ?
+        """)) {
+      end.setLong(1, session.id());
+      end.setString(2, session.origin());
+      end.setObject(3, session.since().atOffset(ZoneOffset.UTC));
+      ResultSet ended = end.executeQuery();
+      return ended.next() && ended.getBoolean(1);
+    }
+  }
+}

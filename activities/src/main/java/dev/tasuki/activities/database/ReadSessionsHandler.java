@@ -1,0 +1,79 @@
+package dev.tasuki.activities.database;
+
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.probe.DatabaseConnections;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.database.ReadSessions.Input;
+import dev.tasuki.catalogue.database.ReadSessions.Output;
+import dev.tasuki.catalogue.kubernetes.diagnosis.Bilingual;
+import dev.tasuki.configuration.systems.DeclaredDatabase;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.record.Target;
+import dev.tasuki.values.message.Text;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Reads the declared databases of the step's cluster, or of the clusters of its account.
+ *
+ * @param places the cluster of a name
+ */
+public record ReadSessionsHandler(
+    Map<String, DeclaredDatabase> databases,
+    Function<String, Target> places,
+    DatabaseConnections connections,
+    KubernetesClients clusters)
+    implements ReadingHandler<Input, Output> {
+  @Override
+  public Output read(Input input, Attempt attempt) {
+    Output last =
+        new Output(
+            "",
+            "",
+            "",
+            Bilingual.of(Text.of("sessions.undeclared")),
+            Bilingual.of(Text.EMPTY),
+            List.of(),
+            List.of(),
+            Instant.EPOCH);
+    List<RunbookException> failures = new ArrayList<>();
+    for (DeclaredDatabase database : databases.values()) {
+      if (isMeant(database, input, attempt.call().target())) {
+        try {
+          SessionServer.Listed listed =
+              connections.with(
+                  database,
+                  database.login(),
+                  attempt,
+                  connection -> SessionServer.of(database, connection, attempt).list());
+          last =
+              new SessionPressure(
+                      database, listed, SessionClients.of(database, clusters), input.olderThan())
+                  .judge();
+        } catch (RunbookException e) {
+          failures.add(e);
+        }
+        if (!last.cause().isEmpty()) {
+          return last;
+        }
+      }
+    }
+    // One that was not read may have the cause.
+    if (!failures.isEmpty()) {
+      throw failures.getFirst();
+    }
+    return last;
+  }
+
+  private boolean isMeant(DeclaredDatabase database, Input input, Target target) {
+    return (input.database().isEmpty() || input.database().equals(database.name()))
+        && (input.namespace().isEmpty() || database.namespaces().contains(input.namespace()))
+        && target.isPlace()
+        && (target.name().equals(database.cluster())
+            || target.name().equals(places.apply(database.cluster()).account()));
+  }
+}

@@ -1,0 +1,30 @@
+package dev.tasuki.activities.database;
+
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.configuration.systems.DeclaredDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+
+/** The statements by which an engine lists and ends sessions. */
+sealed interface SessionServer permits PostgresSessions, MysqlSessions {
+  /**
+   * The sessions of other clients.
+   *
+   * @param at by the server's clock, and not before any of their times
+   * @param limit the most connections that the server takes from applications
+   */
+  record Listed(Instant at, long limit, List<DatabaseSession> sessions) {}
+
+  static SessionServer of(DeclaredDatabase database, Connection connection, Attempt attempt) {
+    return database.engine().equals("mysql")
+        ? new MysqlSessions(connection, attempt)
+        : new PostgresSessions(connection);
+  }
+
+  Listed list() throws SQLException;
+
+  /** False if it has ended or moved on since this connection listed it. */
+  boolean end(DatabaseSession session) throws SQLException;
+}

@@ -1,0 +1,286 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.tasuki.activities.aws.sdk.SdkCalls;
+import dev.tasuki.activities.database.EndSessionsHandler;
+import dev.tasuki.activities.database.ReadSessionsHandler;
+import dev.tasuki.activities.kubernetes.access.ConfiguredClusters;
+import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.outbound.AddressGuard;
+import dev.tasuki.activities.probe.DatabaseConnections;
+import dev.tasuki.activities.probe.ProbeSecrets;
+import dev.tasuki.activity.Attempt;
+import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.attempt.RunReference;
+import dev.tasuki.catalogue.database.EndSessions;
+import dev.tasuki.catalogue.database.ReadSessions;
+import dev.tasuki.configuration.secret.Secrets;
+import dev.tasuki.configuration.systems.DeclaredDatabase;
+import dev.tasuki.configuration.systems.ProbeSettings;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.Lineage;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.sandbox.process.Await;
+import dev.tasuki.values.json.Json;
+import java.net.InetAddress;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * What holds for the sessions of every engine. The server has the table stock, with the rows 1 and
+ * 2.
+ */
+abstract class DatabaseSessionCases {
+  static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final String UPDATE = "update stock set note = 'hush' where id = 1";
+
+  private final List<Connection> opened = new ArrayList<>();
+  private final DeclaredDatabase database;
+  private final String url;
+  private final KubernetesClients noClusters = new ConfiguredClusters(new TreeMap<>());
+  String user = "probe";
+
+  private record Step(ActionCall call, Runnable beforeEach, Map<String, Object> lastProgress)
+      implements Attempt {
+    @Override
+    public void fence() {
+      beforeEach.run();
+    }
+
+    @Override
+    public void progress(Map<String, Object> progress) {}
+
+    @Override
+    public void pause(Duration duration) {
+      Await.pause(duration);
+    }
+  }
+
+  DatabaseSessionCases(String engine, String driver, int port, String name) {
+    url = "jdbc:%s://127.0.0.1:%d/%s".formatted(driver, port, name);
+    database =
+        new DeclaredDatabase(
+            "orders",
+            engine,
+            "127.0.0.1",
+            port,
+            name,
+            "prod-a",
+            List.of("shop"),
+            "secret:env/DB",
+            Optional.of("secret:env/DB"),
+            Optional.empty(),
+            ProbeSettings.DatabaseTls.NONE);
+  }
+
+  @AfterEach
+  void disconnect() throws SQLException {
+    for (Connection one : opened) {
+      one.close();
+    }
+    user = "probe";
+    assertThat(Await.until(PATIENCE, () -> read(Duration.ZERO).holders().en().isEmpty())).isTrue();
+  }
+
+  @Test
+  void onlyTheHeadOfAQueueIsEndedAndOnlyOnce() throws SQLException {
+    Connection bystander = session("begin", "update stock set note = 'x' where id = 2");
+    Connection holder = session("begin", UPDATE);
+    List<CompletableFuture<?>> waiters = List.of(waiting(UPDATE), waiting(UPDATE));
+    ReadSessions.Output found = await("Sessions that wait: 2");
+
+    assertThat(found.sessions()).hasSize(1);
+    assertThat(read(Duration.ofHours(1)).cause()).as("a short wait is normal").isEmpty();
+    assertThat(ending().look(input(found), step("prod-a", () -> {})).toString())
+        .contains("ends the session")
+        .doesNotContain("hush");
+
+    assertThat(end(found, () -> {})).isTrue();
+
+    waiters.forEach(CompletableFuture::join);
+    assertThat(holder.isValid(0)).isFalse();
+    assertThat(Await.until(PATIENCE, () -> read(Duration.ZERO).summary().en().contains("has 3 of")))
+        .isTrue();
+    assertThat(end(found, () -> {})).isFalse();
+    assertThat(bystander.isValid(0)).isTrue();
+  }
+
+  @Test
+  void anOpenTransactionThatHoldsUpAMigrationIsNamedAndNotTheMigration() throws SQLException {
+    Connection holder = session("begin", "select * from stock");
+    CompletableFuture<?> migration = waiting("alter table stock add column warehouse int");
+    var _ = await("Sessions that wait: 1");
+    CompletableFuture<?> customer = waiting("select * from stock");
+
+    assertThat(end(await("Sessions that wait: 2"), () -> {})).isTrue();
+
+    CompletableFuture.allOf(migration, customer).join();
+    assertThat(holder.isValid(0)).isFalse();
+  }
+
+  @Test
+  void aSessionThatHasBegunAnotherTransactionIsSpared() throws SQLException {
+    Connection holder = session("begin", UPDATE);
+    CompletableFuture<?> waiter = waiting(UPDATE);
+    ReadSessions.Output found = await("Sessions that wait: 1");
+    assertThat(Await.until(PATIENCE, () -> read(Duration.ZERO).at().isAfter(found.at()))).isTrue();
+
+    Runnable movesOn =
+        () -> {
+          execute(holder, "commit");
+          waiter.join();
+          execute(holder, "begin", UPDATE);
+          var _ = await("no lasting lock");
+        };
+
+    assertThat(end(found, movesOn)).as("between the list and the request").isFalse();
+    assertThat(end(found, () -> {})).as("before the list").isFalse();
+    assertThat(holder.isValid(0)).isTrue();
+  }
+
+  @Test
+  void neitherAnotherConnectionWithTheSameIdNorAnotherClusterNorAnotherServerIsHit()
+      throws SQLException {
+    Connection holder = session("begin", UPDATE);
+    var _ = waiting(UPDATE);
+    ReadSessions.Output found = await("Sessions that wait: 1");
+    String earlier = found.sessions().getFirst().replaceFirst("-.*", "-000000000000");
+
+    assertThat(
+            ending()
+                .act(
+                    new EndSessions.Input("orders", List.of(earlier), found.at()),
+                    step("prod-a", () -> {}))
+                .changed())
+        .isFalse();
+    assertThatThrownBy(() -> ending().act(input(found), step("staging", () -> {})))
+        .hasMessageContaining("of the cluster staging");
+    assertThatThrownBy(() -> ending().act(input(found), step("prod-a", "elsewhere:1", () -> {})))
+        .isInstanceOfSatisfying(
+            RunbookException.class,
+            e -> assertThat(e.error()).isEqualTo(RunbookError.APPROVAL_STALE));
+    assertThat(holder.isValid(0)).isTrue();
+  }
+
+  @Test
+  void idleSessionsAreEndedOnlyWhenTheServerIsNearlyFull() throws SQLException {
+    Connection working = session("begin", UPDATE);
+    int limit =
+        Integer.parseInt(
+            await("1 (0 idle").summary().en().replaceFirst(".* of its (\\d+) .*", "$1"));
+    while (opened.size() < limit * 0.8) {
+      var _ = session();
+    }
+    assertThat(read(Duration.ZERO).sessions()).isEmpty();
+    while (opened.size() < limit * 0.9) {
+      var _ = session();
+    }
+
+    assertThat(end(await("of them"), () -> {})).isTrue();
+
+    assertThat(await("no lasting lock").cause()).isEmpty();
+    assertThat(working.isValid(0)).isTrue();
+  }
+
+  Connection session(String... statements) throws SQLException {
+    Connection connection = DriverManager.getConnection(url, "probe", LocalPostgres.PASSWORD);
+    opened.add(connection);
+    execute(connection, statements);
+    return connection;
+  }
+
+  CompletableFuture<?> waiting(String statement) throws SQLException {
+    Connection connection = session();
+    return CompletableFuture.runAsync(
+        () -> execute(connection, statement), task -> Thread.ofPlatform().daemon().start(task));
+  }
+
+  private static void execute(Connection connection, String... statements) {
+    try (Statement statement = connection.createStatement()) {
+      for (String one : statements) {
+        statement.execute(one);
+      }
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  ReadSessions.Output await(String words) {
+    var _ = Await.until(PATIENCE, () -> read(Duration.ZERO).toString().contains(words));
+    ReadSessions.Output found = read(Duration.ZERO);
+    assertThat(found.toString()).contains(words);
+    return found;
+  }
+
+  ReadSessions.Output read(Duration olderThan) {
+    return new ReadSessionsHandler(
+            Map.of("orders", database), DatabaseSessionCases::cluster, connections(), noClusters)
+        .read(new ReadSessions.Input("", "shop", olderThan), step("prod-a", () -> {}));
+  }
+
+  private boolean end(ReadSessions.Output found, Runnable beforeEach) {
+    return ending().act(input(found), step("prod-a", beforeEach)).changed();
+  }
+
+  /** As it comes out of a history. */
+  private static EndSessions.Input input(ReadSessions.Output found) {
+    return Json.convert(
+        Json.tree(new EndSessions.Input("orders", found.sessions(), found.at())),
+        EndSessions.Input.class);
+  }
+
+  private EndSessionsHandler ending() {
+    return new EndSessionsHandler(Map.of("orders", database), connections(), noClusters);
+  }
+
+  private DatabaseConnections connections() {
+    return new DatabaseConnections(
+        new AddressGuard(true, _ -> List.of(InetAddress.getLoopbackAddress())),
+        new ProbeSecrets(
+            Secrets.of(Map.of("DB", user + ":" + LocalPostgres.PASSWORD)), SdkCalls.NONE));
+  }
+
+  private static Target cluster(String name) {
+    return new Target(name, "cluster", "", "", "test", "");
+  }
+
+  private Step step(String cluster, Runnable beforeEach) {
+    return step(cluster, "127.0.0.1:" + database.port(), beforeEach);
+  }
+
+  private static Step step(String cluster, String approvedServer, Runnable beforeEach) {
+    return new Step(
+        new ActionCall(
+            new TreeMap<>(),
+            cluster(cluster),
+            new RunReference("run", "run-1", "db-sessions-end"),
+            Mode.EXECUTE,
+            "end",
+            1,
+            1,
+            Optional.of(new TreeMap<>(Map.of(EndSessions.SERVER, approvedServer))),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            new Lineage(Optional.empty(), Instant.EPOCH),
+            List.of()),
+        beforeEach,
+        Map.of());
+  }
+}

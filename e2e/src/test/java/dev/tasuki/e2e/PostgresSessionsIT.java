@@ -1,0 +1,53 @@
+package dev.tasuki.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class PostgresSessionsIT extends DatabaseSessionCases {
+  @AutoClose private static LocalPostgres server;
+
+  PostgresSessionsIT() {
+    super("postgres", "postgresql", server.port, "postgres");
+  }
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    server = new LocalPostgres(folder);
+    server.execute(
+        "create table stock (id int primary key, note text); insert into stock values (1, ''), (2, '')");
+  }
+
+  @Test
+  void aStandbyThatWaitsForTheLeadersAdvisoryLockIsNoCause() throws SQLException {
+    Connection leader = session("select pg_advisory_lock(1)");
+    var _ = waiting("select pg_advisory_lock(1)");
+    try (Statement statement = leader.createStatement()) {
+      statement.execute(
+          "do $$ begin while not exists (select from pg_locks where not granted) loop end loop; end $$");
+    }
+
+    assertThat(read(Duration.ZERO).cause()).isEmpty();
+  }
+
+  @Test
+  void aLoginThatSeesNoOtherUsersIsNotToldThatAllIsWell() throws SQLException {
+    server.execute("create user reader password '%s'".formatted(LocalPostgres.PASSWORD));
+    var _ = session();
+    user = "reader";
+    assertThatThrownBy(() -> read(Duration.ZERO))
+        .hasMessageContaining("grant it pg_read_all_stats");
+
+    server.execute("grant pg_read_all_stats to reader");
+    assertThat(read(Duration.ZERO).holders().en()).contains("probe@127.0.0.1");
+  }
+}
