@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox.containers;
 
 import dev.tasuki.sandbox.process.ProgramOutput;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -60,6 +61,11 @@ public final class ContainerNode {
   /** Runs a command on it as root; {@code ctr}, {@code ip} and {@code iptables} are there. */
   public ProgramOutput run(String... command) {
     return call("run", command);
+  }
+
+  /** Has this program of kube-router enforce NetworkPolicies for its pods from now on. */
+  public void enforcePolicies(Path kubeRouter) {
+    call("enforce-policies", kubeRouter.toString()).ofSuccess();
   }
 
   /** Leaves so little of its disk free that the kubelet reports DiskPressure and evicts pods. */
