@@ -36,6 +36,8 @@ final class RingIT {
           waves:
             - { units: [Sandbox], soak: 1s }
             - { units: [Workloads/Prod], at-most: 2 }
+        by-aws: { organization: a14, watch: false, waves: [{ units: [Workloads/Test] }, { units: [Workloads] }] }
+        misspelt: { organization: a14, waves: [{ units: [Workloads/Tset] }] }
         too-far: { waves: [{ targets: [a11] }, { targets: [a14] }] }
       """;
   private static final String TRAILS =
@@ -56,6 +58,27 @@ final class RingIT {
           answer: { IsLogging: true, LatestDeliveryTime: "${now}" }
         - { operation: "cloudtrail:GetTrailStatus", answer: { IsLogging: false } }
         - { operation: "cloudtrail:StartLogging", resource: "trails/${request.Name}", set: { IsLogging: true }, answer: {} }
+      """;
+
+  /** It differs from the units in tasuki.yml. Scripted, since moto makes up the ids of accounts. */
+  private static final String ORGANIZATION =
+      """
+      answers:
+        - { operation: "organizations:ListRoots", answer: { Roots: [{ Id: r-ab12 }] } }
+        - operation: organizations:ListOrganizationalUnitsForParent
+          when: { ParentId: r-ab12 }
+          answer: { OrganizationalUnits: [{ Id: ou-ab12-workload, Name: Workloads }] }
+        - operation: organizations:ListOrganizationalUnitsForParent
+          when: { ParentId: ou-ab12-workload }
+          answer: { OrganizationalUnits: [{ Id: ou-ab12-testunit, Name: Test }] }
+        - { operation: "organizations:ListOrganizationalUnitsForParent", answer: {} }
+        - operation: organizations:ListAccountsForParent
+          when: { NextToken: more }
+          answer: { Accounts: [{ Id: "131313131313", State: ACTIVE }, { Id: "999999999999", State: ACTIVE }] }
+        - { operation: "organizations:ListAccountsForParent", when: { ParentId: ou-ab12-testunit }, answer: { NextToken: more } }
+        - operation: organizations:ListAccountsForParent
+          answer: { Accounts: [{ Id: "111111111111", Status: ACTIVE }, { Id: "121212121212", State: CLOSED }] }
+        - { operation: "organizations:ListParents", answer: { Parents: [{ Id: ou-ab12-testunit }] } }
       """;
 
   @TempDir static Path folder;
@@ -130,7 +153,7 @@ final class RingIT {
   }
 
   private static String idIn(String said) {
-    return Pattern.compile(RUNBOOK + ":fleet:\\w{10}")
+    return Pattern.compile(RUNBOOK + ":(fleet|by-aws):\\w{10}")
         .matcher(said)
         .results()
         .map(MatchResult::group)
@@ -166,6 +189,31 @@ final class RingIT {
         .filter(request -> request.action().equals("StartLogging"))
         .map(AwsRequest::account)
         .toList();
+  }
+
+  @Test
+  void theWavesComeFromAwsAndAnAccountThatHasMovedSinceHoldsTheRing() {
+    sandbox.aws().play(ORGANIZATION);
+    String run = idIn(start("by-aws", "execute", "-p bucket=logs -p trail=well -p a11.trail=one"));
+
+    assertThat(approve(run, "wave1").ask())
+        .contains("on a13?", "Workloads/Test", "does not name: 999999999999");
+    assertThat(approve(run, "wave2").ask()).contains("on a11?");
+    assertThat(Json.write(runs.await(run, "is held", view -> !view.held().isEmpty()).held()))
+        .contains("a11 has moved");
+    assertThat(changedAccounts()).isEmpty();
+    runs.abort(run);
+  }
+
+  @Test
+  void aUnitThatCannotBeReadStartsNothing() {
+    sandbox.aws().play(ORGANIZATION);
+    assertThat(start("misspelt", "execute")).contains("has no unit \"Workloads/Tset\"");
+    sandbox.aws().reset();
+    sandbox
+        .aws()
+        .play("answers: [{ operation: 'organizations:ListRoots', error: AccessDeniedException }]");
+    assertThat(start("by-aws", "execute")).contains("could not be read in a14", "AccessDenied");
   }
 
   @Test

@@ -29,6 +29,7 @@ import dev.tasuki.starter.pause.SwitchesWatch;
 import dev.tasuki.starter.pause.Switching;
 import dev.tasuki.starter.pause.TemporalSwitches;
 import dev.tasuki.starter.plan.PlannedGates;
+import dev.tasuki.starter.ring.WorkerUnits;
 import dev.tasuki.starter.run.Absences;
 import dev.tasuki.starter.run.ConfiguredTargets;
 import dev.tasuki.starter.run.LostRuns;
@@ -93,8 +94,9 @@ final class StarterBeans {
   }
 
   @Singleton
-  ConfiguredTargets targets(TasukiConfiguration configuration) {
-    return new ConfiguredTargets(configuration);
+  ConfiguredTargets targets(
+      TasukiConfiguration configuration, WorkflowClient client, Signer signer, Clock clock) {
+    return new ConfiguredTargets(configuration, new WorkerUnits(client, signer, clock));
   }
 
   @Singleton

@@ -3,6 +3,7 @@ package dev.tasuki.worker;
 import dev.tasuki.activities.aws.AccountAccess;
 import dev.tasuki.activities.aws.AwsFailures;
 import dev.tasuki.activities.aws.ConfiguredAccounts;
+import dev.tasuki.activities.aws.ListUnitAccounts;
 import dev.tasuki.activities.aws.PresignedTokens;
 import dev.tasuki.activities.aws.PresignedUploads;
 import dev.tasuki.activities.aws.PrometheusSigning;
@@ -235,6 +236,7 @@ final class HandlerFactory {
     engine.add(new WhoCancelled(client));
     engine.add(new AskForSwitches(client));
     engine.add(new StoreEvidence(store));
+    engine.add(new ListUnitAccounts(accounts, aws, verifier, InstantSource.system()));
     engine.add(new ListChoices(clusters, verifier, InstantSource.system()));
     IncidentRouting routing = new IncidentRouting(Optional.of(incidents));
     Optional<Slack> slack = configuration.slack();

@@ -17,6 +17,7 @@ import dev.tasuki.workflows.oncall.OnCallFollower;
 import dev.tasuki.workflows.oncall.OnCallOfNamespace;
 import dev.tasuki.workflows.pause.SwitchesOfNamespace;
 import dev.tasuki.workflows.review.ReviewOfRun;
+import dev.tasuki.workflows.ring.UnitsOfOrganization;
 import dev.tasuki.workflows.run.RunbookWorkflow;
 import dev.tasuki.workflows.run.TaskQueues;
 import dev.tasuki.workflows.run.slack.ChoicesOfCluster;
@@ -79,7 +80,8 @@ final class TemporalWorkers {
         SwitchesOfNamespace.register(worker, verifier, configuration.language());
         OnCallOfNamespace.register(worker, verifier);
         BreakersOfTarget.register(worker, verifier, configuration.language());
-        worker.registerWorkflowImplementationTypes(FinalUpdate.class, ChoicesOfCluster.class);
+        worker.registerWorkflowImplementationTypes(
+            FinalUpdate.class, ChoicesOfCluster.class, UnitsOfOrganization.class);
         FairLock.register(worker, configuration.language());
         LedIncident.register(worker, verifier, LedIncident.LONGEST_HISTORY);
         worker.registerWorkflowImplementationTypes(NoticeMemory.class, TargetCountOfRun.class);

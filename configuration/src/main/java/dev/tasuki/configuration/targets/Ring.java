@@ -12,11 +12,19 @@ import java.util.Optional;
  *
  * @param watch whether what begins to fire on a target stops the ring
  * @param ignore beginnings of the names of alerts and alarms that do not
+ * @param organization the account in which AWS Organizations is asked about the units at each start
  */
-public record Ring(String name, List<Wave> waves, boolean watch, List<String> ignore) {
+public record Ring(
+    String name,
+    List<Wave> waves,
+    boolean watch,
+    List<String> ignore,
+    List<String> except,
+    Optional<String> organization) {
   public Ring {
     waves = List.copyOf(waves);
     ignore = List.copyOf(ignore);
+    except = List.copyOf(except);
   }
 
   /** What shows that a target does worse. */
@@ -40,13 +48,19 @@ public record Ring(String name, List<Wave> waves, boolean watch, List<String> ig
   /**
    * What approvers are asked about together.
    *
-   * @param targets names of accounts and clusters; none of them is in an earlier wave
+   * @param targets names of accounts and clusters; none of them is in an earlier wave. With an
+   *     organization, all that a start may come to select
    * @param atMost targets at the same time, from 1
    * @param soak how long this wave is watched, and the next one waits
    */
-  public record Wave(List<String> targets, int atMost, Optional<Duration> soak) {
+  public record Wave(
+      List<String> targets, int atMost, Optional<Duration> soak, Selection selection) {
     public Wave {
       targets = List.copyOf(targets);
     }
   }
+
+  /** What a wave says about its targets. With {@code fromAll}, it names only environments. */
+  public record Selection(
+      List<String> targets, List<String> units, List<String> environments, boolean fromAll) {}
 }

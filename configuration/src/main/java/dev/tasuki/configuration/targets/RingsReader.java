@@ -7,12 +7,8 @@ import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -28,18 +24,9 @@ public final class RingsReader {
               : Optional.of(value.text());
   private static final Duration LONGEST_SOAK = Duration.ofDays(400);
 
-  private final List<Member> members = new ArrayList<>();
-
-  /** An account or a cluster; {@code unit} is that of the account, and empty without one. */
-  private record Member(String name, String account, String unit, String environment) {
-    boolean isOrIsIn(String target) {
-      return name.equals(target) || account.equals(target);
-    }
-
-    boolean isBelow(String path) {
-      return (unit + "/").startsWith(path + "/");
-    }
-  }
+  private final SortedMap<String, Account> accounts;
+  private final SortedMap<String, Cluster> clusters;
+  private final SortedMap<String, String> units;
 
   /**
    * Of these targets.
@@ -50,14 +37,9 @@ public final class RingsReader {
       SortedMap<String, Account> accounts,
       SortedMap<String, Cluster> clusters,
       SortedMap<String, String> units) {
-    for (Account account : accounts.values()) {
-      String name = account.name();
-      members.add(new Member(name, name, units.getOrDefault(name, ""), account.environment()));
-    }
-    for (Cluster cluster : clusters.values()) {
-      String unit = units.getOrDefault(cluster.account(), "");
-      members.add(new Member(cluster.name(), cluster.account(), unit, cluster.environment()));
-    }
+    this.accounts = accounts;
+    this.clusters = clusters;
+    this.units = units;
   }
 
   public SortedMap<String, Ring> rings(Binder root) {
@@ -71,11 +53,11 @@ public final class RingsReader {
           "\"%s\" is the name of a target as well".formatted(name),
           "a target's name stands for one thing; rename one of the two");
     }
-    Set<String> taken = new HashSet<>();
-    for (String target : in.values("except", Kind.TARGET)) {
-      members.stream().filter(one -> one.isOrIsIn(target)).forEach(one -> taken.add(one.name()));
-    }
-    List<Ring.Wave> waves = in.list("waves", "a wave", wave -> wave(wave, taken));
+    List<String> except = in.values("except", Kind.TARGET);
+    Optional<String> organization = in.value("organization", Kind.ACCOUNT);
+    RingMembers members = new RingMembers(accounts.values(), clusters.values(), except);
+    List<Ring.Wave> waves =
+        in.list("waves", "a wave", wave -> wave(wave, members, in.has("organization")));
     if (waves.isEmpty()) {
       in.refuse(
           in.yaml().place(),
@@ -83,27 +65,25 @@ public final class RingsReader {
           "list them under \"waves\", the first one first");
     }
     return new Ring(
-        name, waves, in.yaml().bool("watch").orElse(true), in.values("ignore", BEGINNING));
+        name,
+        waves,
+        in.yaml().bool("watch").orElse(true),
+        in.values("ignore", BEGINNING),
+        except,
+        organization);
   }
 
-  private Ring.Wave wave(Binder in, Set<String> taken) {
-    SequencedSet<Member> chosen = new LinkedHashSet<>();
-    for (String target : in.values("targets", Kind.TARGET)) {
-      members.stream().filter(one -> one.isOrIsIn(target)).forEach(chosen::add);
-    }
-    for (String unit : in.values("units", this::unit)) {
-      members.stream().filter(one -> one.isBelow(unit)).forEach(chosen::add);
-    }
-    List<String> environments = in.texts("environments");
-    if (!environments.isEmpty()) {
-      if (!in.has("targets") && !in.has("units")) {
-        chosen.addAll(members);
-      }
-      chosen.removeIf(one -> !environments.contains(one.environment()));
-    }
+  private Ring.Wave wave(Binder in, RingMembers members, boolean unitsOfAws) {
+    Ring.Selection selection =
+        new Ring.Selection(
+            in.values("targets", Kind.TARGET),
+            unitsOfAws ? in.texts("units") : in.values("units", this::unit),
+            in.texts("environments"),
+            !in.has("targets") && !in.has("units"));
     List<String> names =
-        chosen.stream().map(Member::name).filter(name -> !taken.contains(name)).toList();
-    taken.addAll(names);
+        unitsOfAws
+            ? members.candidates(selection, (account, _) -> !account.isEmpty())
+            : members.take(selection, this::isInUnit);
     if (names.isEmpty()) {
       in.refuse(
           in.yaml().place(),
@@ -114,14 +94,19 @@ public final class RingsReader {
     if (soak.filter(time -> time.compareTo(LONGEST_SOAK) > 0).isPresent()) {
       in.refuse("soak", "\"soak\" is longer than 400 days", "write a shorter time");
     }
-    return new Ring.Wave(names, in.value("at-most", AT_MOST).orElse(1), soak);
+    return new Ring.Wave(names, in.value("at-most", AT_MOST).orElse(1), soak, selection);
+  }
+
+  private boolean isInUnit(String account, String unit) {
+    return (units.getOrDefault(account, "") + "/").startsWith(unit + "/");
   }
 
   private Optional<String> unit(Scalar value, Binder in) {
-    if (!value.text().isEmpty() && members.stream().anyMatch(one -> one.isBelow(value.text()))) {
+    if (!value.text().isEmpty()
+        && accounts.keySet().stream().anyMatch(account -> isInUnit(account, value.text()))) {
       return Optional.of(value.text());
     }
-    Set<String> known = new TreeSet<>(members.stream().map(Member::unit).toList());
+    Set<String> known = new TreeSet<>(units.values());
     known.remove("");
     in.refuse(
         value.place(),

@@ -126,8 +126,9 @@ public record PlanCard(
           boolean ambiguous =
               requests.keySet().stream().filter(other -> other.scope().equals(one.scope())).count()
                   > 1;
+          // The requests of a ring cover no change of their own, and only they name its waves.
           all.add(
-              ambiguous
+              ambiguous || plan.target().kind().equals("ring")
                   ? new Approvers(one.scope(), asks.stream().distinct().toList(), one.rules())
                   : one);
         });

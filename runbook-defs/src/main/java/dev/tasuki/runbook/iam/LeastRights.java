@@ -26,12 +26,6 @@ import java.util.stream.Stream;
 /** The least that some runbooks need in one account, by identity. */
 public final class LeastRights {
   private static final String PASS_ROLE = "iam:PassRole";
-  private static final Map<String, Object> TO_EKS =
-      Map.of(
-          "StringEquals",
-          Map.of("iam:PassedToService", List.of("eks.amazonaws.com", "pods.eks.amazonaws.com")));
-  private static final Map<String, Object> TO_SCHEDULER =
-      Map.of("StringEquals", Map.of("iam:PassedToService", List.of("scheduler.amazonaws.com")));
   static final String DOCTOR = "tasuki doctor";
 
   private final Account account;
@@ -87,6 +81,17 @@ public final class LeastRights {
   private void allowRings(TasukiConfiguration configuration) {
     TargetLookup targets = new TargetLookup(configuration);
     for (Ring ring : configuration.rings().values()) {
+      if (ring.organization().equals(Optional.of(account.name()))) {
+        Stream.of(
+                "ListRoots",
+                "ListOrganizationalUnitsForParent",
+                "ListAccountsForParent",
+                "ListParents")
+            .forEach(
+                operation ->
+                    read.allow(
+                        "organizations:" + operation, ResourceArns.ANY, "ring " + ring.name()));
+      }
       if (ring.waves().stream()
           .flatMap(wave -> wave.targets().stream())
           .flatMap(name -> targets.find(name).stream())
@@ -141,7 +146,7 @@ public final class LeastRights {
           || (call.facts().action().startsWith("aws.athena.") && !name.startsWith("athena:"))) {
         acting.allowByService(name);
       } else if (name.equals(PASS_ROLE) && actions.contains("scheduler:UpdateSchedule")) {
-        acting.allow(PASS_ROLE, List.of(scope.principal("role/*")), TO_SCHEDULER, runbook);
+        acting.allow(PASS_ROLE, List.of(scope.principal("role/*")), passedTo("scheduler"), runbook);
       } else if (name.equals(PASS_ROLE)) {
         passRole(acting, changed(call), runbook);
       } else if (!action.access().orElse("").matches("List|Read")) {
@@ -224,7 +229,13 @@ public final class LeastRights {
       allow(identity, action, texts, runbook);
       String prefix = action.action().replaceFirst(":.*", ":");
       for (String dependent : action.dependent()) {
-        if (dependent.equals(PASS_ROLE)) {
+        if (dependent.equals(PASS_ROLE)
+            && prefix.equals("backup:")
+            && texts.stream()
+                .anyMatch(text -> text.passesRole() && !text.value().startsWith("arn:"))) {
+          identity.allow(
+              PASS_ROLE, List.of(scope.principal("role/*")), passedTo("backup"), runbook);
+        } else if (dependent.equals(PASS_ROLE)) {
           passRole(identity, texts, runbook);
         } else if (!dependent.startsWith(prefix)) {
           identity.allowByService(dependent);
@@ -237,12 +248,21 @@ public final class LeastRights {
     }
   }
 
+  private static Map<String, Object> passedTo(String... services) {
+    return Map.of(
+        "StringEquals",
+        Map.of(
+            "iam:PassedToService",
+            Stream.of(services).map(service -> service + ".amazonaws.com").toList()));
+  }
+
   /** Only where an input names a role, since this right can lead to any other. */
   private void passRole(IdentityRights identity, List<RequestText> texts, String runbook) {
     for (RequestText role : texts.stream().filter(RequestText::passesRole).toList()) {
       boolean named = role.value().matches("arn:[a-z-]+:iam::[\\d*]+:role/[\\w+=,.@/*-]+");
       if (!named && role.field().equals("serviceaccountrolearn")) {
-        identity.allow(PASS_ROLE, List.of(scope.principal("role/*")), TO_EKS, runbook);
+        identity.allow(
+            PASS_ROLE, List.of(scope.principal("role/*")), passedTo("eks", "pods.eks"), runbook);
       } else {
         identity.allow(PASS_ROLE, List.of(named ? role.value() : "*"), runbook);
       }

@@ -58,20 +58,23 @@ public final class RingRunbook implements StartableRunbook {
       Function<String, Optional<Target>> targets,
       SortedMap<String, Object> given,
       Mode mode,
-      TasukiConfiguration configuration) {
+      TasukiConfiguration configuration,
+      OrganizationUnits organization) {
     this.each = each;
     this.ring = ring.name();
     RunbookDefinition runbook = each.definition();
     String kind = runbook.target() == TargetKind.CLUSTER ? "cluster" : "account";
     List<Wave> waves = new ArrayList<>();
-    for (Ring.Wave wave : ring.waves()) {
+    Messages texts = Messages.of(RingRunbook.class, configuration.language());
+    RingUnits units = new RingUnits(ring, configuration, organization, texts);
+    for (Ring.Wave wave : units.waves()) {
       List<Child> fitting =
           wave.targets().stream()
               .flatMap(name -> targets.apply(name).stream())
               .filter(target -> target.kind().equals(kind))
               .map(target -> child(each, target, given))
               .toList();
-      waves.addAll(shownWhole(fitting, wave));
+      waves.addAll(shownWhole(fitting, wave, units.note(wave)));
     }
     this.children = waves.stream().flatMap(wave -> wave.children().stream()).toList();
     if (children.isEmpty() || children.size() > MOST_TARGETS) {
@@ -87,7 +90,6 @@ public final class RingRunbook implements StartableRunbook {
                 .formatted(Bounded.line(name, 100), ring.name()));
       }
     }
-    Messages texts = Messages.of(RingRunbook.class, configuration.language());
     Optional<RingWatch> watch =
         mode == Mode.EXECUTE && ring.watch()
             ? Optional.of(new RingWatch(ring, configuration.systems(), texts))
@@ -108,12 +110,14 @@ public final class RingRunbook implements StartableRunbook {
             List.of(
                 new Phase(
                     PhaseName.STEPS,
-                    new RingSteps(runbook.id(), mode == Mode.DIAGNOSE, watch, texts).of(waves))));
+                    new RingSteps(runbook.id(), mode == Mode.DIAGNOSE, watch, units, texts)
+                        .of(waves))));
     PinnedRunbook inner = each.pin();
     SortedMap<String, RunbookDefinition> runbooks = new TreeMap<>(inner.runbooks());
     runbooks.put(runbook.id(), inner.definition());
     SortedMap<String, ActionFacts> actions = new TreeMap<>(inner.actions());
     watch.ifPresent(reads -> actions.putAll(reads.facts()));
+    actions.putAll(units.facts());
     this.pinned =
         new PinnedRunbook(
             definition, inner.guards(), runbooks, actions, List.of(), childVariants());
@@ -157,21 +161,22 @@ public final class RingRunbook implements StartableRunbook {
    * A wave with more names than an approval request shows becomes several; one with none is left
    * out.
    */
-  private static List<Wave> shownWhole(List<Child> all, Ring.Wave wave) {
+  private static List<Wave> shownWhole(List<Child> all, Ring.Wave wave, String note) {
     List<Wave> waves = new ArrayList<>();
     int from = 0;
     int length = 0;
     for (int i = 0; i < all.size(); i++) {
       int name = all.get(i).target().name().length() + ", ".length();
-      if (i > from && length + name > LONGEST_NAMES) {
-        waves.add(new Wave(all.subList(from, i), wave.atMost(), Optional.empty(), i - from));
+      if (i > from && length + name + note.length() > LONGEST_NAMES) {
+        waves.add(new Wave(all.subList(from, i), wave.atMost(), Optional.empty(), i - from, note));
         from = i;
         length = 0;
       }
       length += name;
     }
     if (!all.isEmpty()) {
-      waves.add(new Wave(all.subList(from, all.size()), wave.atMost(), wave.soak(), all.size()));
+      waves.add(
+          new Wave(all.subList(from, all.size()), wave.atMost(), wave.soak(), all.size(), note));
     }
     return waves;
   }

@@ -11,10 +11,12 @@ import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
+import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.values.message.Messages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -29,6 +31,7 @@ final class RingSteps {
   private final String runbook;
   private final boolean diagnoses;
   private final Optional<RingWatch> watch;
+  private final RingUnits units;
   private final Messages texts;
 
   /** Ids of the steps that run a child, in order, each with its target. */
@@ -44,8 +47,10 @@ final class RingSteps {
    *
    * @param watched how many targets are watched after it: its own, and those of earlier parts of
    *     the same configured wave
+   * @param note what the approval request says after the names
    */
-  record Wave(List<Child> children, int atMost, Optional<Duration> soak, int watched) {}
+  record Wave(
+      List<Child> children, int atMost, Optional<Duration> soak, int watched, String note) {}
 
   /**
    * For one run.
@@ -53,7 +58,13 @@ final class RingSteps {
    * @param diagnoses then nobody is asked, and a target that fails stops no other
    * @param watch absent where only the outcomes count
    */
-  RingSteps(String runbook, boolean diagnoses, Optional<RingWatch> watch, Messages texts) {
+  RingSteps(
+      String runbook,
+      boolean diagnoses,
+      Optional<RingWatch> watch,
+      RingUnits units,
+      Messages texts) {
+    this.units = units;
     this.runbook = runbook;
     this.diagnoses = diagnoses;
     this.watch = watch;
@@ -88,6 +99,9 @@ final class RingSteps {
     for (int i = 0; i < wave.children().size(); i++) {
       Target target = wave.children().get(i).target();
       String before = childId(children.size() + i) + "Before";
+      if (!diagnoses) {
+        units.check(childId(children.size() + i) + "Unit", target).ifPresent(steps::add);
+      }
       watchOf(target).ifPresent(it -> steps.add(it.before(before, target)));
     }
     List<List<Child>> batches = Lists.partition(wave.children(), wave.atMost());
@@ -107,7 +121,9 @@ final class RingSteps {
             .findFirst()
             .orElse(targets.getFirst());
     boolean unseen = watch.filter(it -> !targets.stream().allMatch(it::sees)).isPresent();
-    String ask = texts.text(unseen ? "ring.ask-unseen" : "ring.ask", number, all, runbook, names);
+    String ask =
+        texts.text(unseen ? "ring.ask-unseen" : "ring.ask", number, all, runbook, names)
+            + constant(wave.note());
     return new Step.Group(
         head(id, texts.text("ring.wave", number, all), Optional.empty()),
         steps,
@@ -218,5 +234,29 @@ final class RingSteps {
       case List<?> list -> list.stream().map(RingSteps::constant).toList();
       default -> value;
     };
+  }
+
+  /** A read of the ring itself, on the target of this name. */
+  static Step read(
+      String id,
+      String title,
+      String target,
+      String action,
+      SortedMap<String, Object> with,
+      Map<String, Expression> keep,
+      Optional<Until> until) {
+    return new Step.Action(
+        new Step.Head(id, true, Optional.of(new Template(title)), Optional.empty(), OnFailure.HOLD),
+        action,
+        with,
+        until,
+        new TreeMap<>(keep),
+        Optional.empty(),
+        new Cover(
+            Optional.empty(), List.of(), List.of(), Optional.of(new Template(target)), List.of()),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 }

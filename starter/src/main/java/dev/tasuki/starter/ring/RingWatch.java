@@ -4,9 +4,7 @@ import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.configuration.targets.Ring;
 import dev.tasuki.record.Target;
-import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Expression;
-import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.OnTimeout;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
@@ -127,23 +125,14 @@ final class RingWatch {
       String id, String title, Target target, Read read, String kept, Optional<Until> until) {
     SortedMap<String, Object> with = new TreeMap<>(read.with());
     actions.add(read.action(), with);
-    return new Step.Action(
-        new Step.Head(id, true, Optional.of(new Template(title)), Optional.empty(), OnFailure.HOLD),
+    return RingSteps.read(
+        id,
+        title,
+        target.name(),
         read.action(),
         with,
-        until,
-        new TreeMap<>(Map.of("firing", new Expression(kept))),
-        Optional.empty(),
-        new Cover(
-            Optional.empty(),
-            List.of(),
-            List.of(),
-            Optional.of(new Template(target.name())),
-            List.of()),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+        Map.of("firing", new Expression(kept)),
+        until);
   }
 
   private static Template seconds(long seconds) {

@@ -12,6 +12,7 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.starter.library.NeededSystems;
 import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.ring.OrganizationUnits;
 import dev.tasuki.starter.ring.RingRunbook;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortText;
@@ -27,8 +28,14 @@ import java.util.TreeSet;
 public final class ConfiguredTargets {
   private final TasukiConfiguration configuration;
   private final TargetLookup lookup;
+  private final OrganizationUnits units;
 
   public ConfiguredTargets(TasukiConfiguration configuration) {
+    this(configuration, OrganizationUnits.NONE);
+  }
+
+  public ConfiguredTargets(TasukiConfiguration configuration, OrganizationUnits units) {
+    this.units = units;
     this.configuration = configuration;
     this.lookup = new TargetLookup(configuration);
   }
@@ -61,7 +68,7 @@ public final class ConfiguredTargets {
         .map(
             ring ->
                 new RingRunbook(
-                    runbook, ring, lookup::find, request.parameters(), mode, configuration));
+                    runbook, ring, lookup::find, request.parameters(), mode, configuration, units));
   }
 
   /**

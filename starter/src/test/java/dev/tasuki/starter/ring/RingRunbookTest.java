@@ -1,11 +1,14 @@
 package dev.tasuki.starter.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.TasukiConfiguration;
+import dev.tasuki.configuration.targets.TargetLookup;
+import dev.tasuki.protocol.activity.UnitsRequest;
 import dev.tasuki.protocol.api.PlanAnswer;
 import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.record.Mode;
@@ -25,12 +28,15 @@ import dev.tasuki.values.message.Sentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,6 +67,7 @@ final class RingRunbookTest {
         blind: { watch: false, waves: [{ targets: [dev] }] }
         alone: { waves: [{ targets: [lab] }] }
         early: { waves: [{ environments: [staging] }] }
+        by-aws: { organization: prod, except: [stage], waves: [{ units: [Test] }, { units: [Live] }] }
         wide: { waves: [{ units: [Many] }] }
       accounts:
         dev: { id: "111111111111", regions: [us-east-1], environment: staging }
@@ -249,5 +256,29 @@ final class RingRunbookTest {
                 .getMessage());
     assertThat(message).contains(en);
     assertThat(Sentences.in(message, Locale.JAPANESE)).contains(ja);
+  }
+
+  @Test
+  void unitsOfAwsAreResolvedAtEachStartAndAnEmptyWaveIsRefused() {
+    List<UnitsRequest.Member> members =
+        new ArrayList<>(
+            List.of(
+                new UnitsRequest.Member("Test", "ou-1", "222222222222"),
+                new UnitsRequest.Member("Live", "ou-2", "333333333333")));
+    Supplier<RingRunbook> start =
+        () ->
+            new RingRunbook(
+                Objects.requireNonNull(runbooks.get(AUDIT)),
+                Objects.requireNonNull(english.rings().get("by-aws")),
+                new TargetLookup(english)::find,
+                new TreeMap<>(),
+                Mode.EXECUTE,
+                english,
+                (_, _) -> members);
+    assertThatThrownBy(start::get)
+        .hasMessageContaining("wave 1 of the ring \"by-aws\" has no target");
+
+    members.add(new UnitsRequest.Member("Test", "ou-1", "111111111111"));
+    assertThat(start.get().targets()).extracting("name").containsExactly("dev", "prod");
   }
 }

@@ -10,6 +10,7 @@ import dev.tasuki.workflows.namespace.NamespaceAttributes;
 import dev.tasuki.workflows.oncall.OnCallWorkflow;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import dev.tasuki.workflows.review.ReviewWorkflow;
+import dev.tasuki.workflows.ring.UnitsWorkflow;
 import dev.tasuki.workflows.run.RunAttributes;
 import dev.tasuki.workflows.run.RunTags;
 import dev.tasuki.workflows.run.TaskQueues;
@@ -36,6 +37,7 @@ public record RunQuery(NamespaceAttributes found, String text) {
                 LockWorkflow.TYPE,
                 FinalUpdateWorkflow.TYPE,
                 ChoicesWorkflow.TYPE,
+                UnitsWorkflow.TYPE,
                 ReviewWorkflow.TYPE,
                 BreakerWorkflow.TYPE,
                 SwitchesWorkflow.TYPE,
