@@ -41,6 +41,7 @@ public record AlertSettings(
           "sqs",
           "eventbridge",
           "guardduty",
+          "securityhub",
           "health",
           "falco",
           "datadog",

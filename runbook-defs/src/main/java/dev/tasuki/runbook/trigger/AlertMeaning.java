@@ -31,6 +31,13 @@ public enum AlertMeaning {
             default -> FAILURE;
           };
       case "guardduty" -> "true".equals(labels.get("sample")) ? ADVISORY : THREAT;
+      case "securityhub" ->
+          !"true".equals(labels.get("sample"))
+                  && labels
+                      .getOrDefault("type", "")
+                      .matches("(TTPs|Effects|Unusual Behaviors|Detection Finding).*")
+              ? THREAT
+              : ADVISORY;
       case "falco" -> THREAT;
       case "eventbridge" -> "aws.inspector2".equals(labels.get("source")) ? ADVISORY : FAILURE;
       default -> FAILURE;

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 record AwsObject(String type, String id) {
   private static final Set<String> OF_AWS =
-      Set.of("cloudwatch", "guardduty", "health", "eventbridge");
+      Set.of("cloudwatch", "guardduty", "securityhub", "health", "eventbridge");
 
   /** Also in a label of Prometheus these can only mean AWS. */
   private static final Set<String> UNMISTAKABLE =
@@ -92,7 +92,7 @@ record AwsObject(String type, String id) {
                   .min(Comparator.comparing(label -> label.getKey().equals("ClusterName")))
                   .map(label -> new AwsObject("other", label.getValue()));
       case "health" -> Optional.ofNullable(given.get("entity")).map(AwsObject::named);
-      case "guardduty", "eventbridge" ->
+      case "guardduty", "securityhub", "eventbridge" ->
           place.resources().stream().findFirst().map(AwsObject::named);
       default -> Optional.empty();
     };

@@ -30,6 +30,8 @@ final class TriggerWords {
           "Falco",
           "guardduty",
           "GuardDuty",
+          "securityhub",
+          "Security Hub",
           "health",
           "AWS Health",
           "sns",

@@ -40,7 +40,7 @@ public record Alert(
     Object detail,
     List<Part> parts) {
   private static final Set<String> OF_AWS =
-      Set.of("cloudwatch", "guardduty", "health", "eventbridge", "sns");
+      Set.of("cloudwatch", "guardduty", "securityhub", "health", "eventbridge", "sns");
 
   /** What the source says of the failure. */
   public enum Status {

@@ -25,6 +25,7 @@ public final class AlertSources {
             entry("sqs", new SqsSource(this::named)),
             entry("eventbridge", new EventBridgeSource()),
             entry("guardduty", new GuardDutySource()),
+            entry("securityhub", new SecurityHubSource()),
             entry("health", new HealthSource()),
             entry("falco", new FalcoSource()),
             entry("datadog", new DatadogSource()),

@@ -35,7 +35,14 @@ final class EventBridgeSource implements AlertSource {
     boolean eks = source.equals("aws.eks");
     // EKS marks the copies of one event by an id of its own.
     String id = eks && detail.has("/eventId") ? "/detail/eventId" : "/id";
-    return new AlertBuilder("eventbridge", type, event.required(id), event.time("/time"))
+    AlertBuilder alert =
+        new AlertBuilder("eventbridge", type, event.required(id), event.time("/time"));
+    if (source.equals("aws.inspector2") && type.equals("Inspector2 Finding")) {
+      VulnerabilityLabels.addTo(alert, detail);
+    } else if (source.equals(SecurityHubSource.SOURCE) && detail.has("/findings/0")) {
+      VulnerabilityLabels.addTo(alert, detail.at("/findings/0"));
+    }
+    return alert
         .oneEpisode()
         .atAws(event.required("/account"), event.text("/region"), event.texts("/resources"))
         .label("source", source)
