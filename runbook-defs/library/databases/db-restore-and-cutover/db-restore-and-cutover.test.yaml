@@ -2,6 +2,18 @@ test: db-restore-and-cutover
 given:
   params: { database: orders, time: "2026-01-05T08:00:00Z" }
   answers:
+    table: { continuousBackupsDescription: { pointInTimeRecoveryDescription: { latestRestorableDateTime: now } } }
+    active: { table: { tableStatus: ACTIVE } }
+    named:
+      places:
+        - { object: ConfigMap/orders, field: /data/TABLE }
+        - { object: Deployment/api, field: /spec/template/spec/containers/0/env/0/value }
+        - { object: StatefulSet/cart, field: /spec/template/spec/containers/0/env/0/value }
+        - { object: DaemonSet/edge, field: /spec/template/spec/containers/0/env/0/value }
+      workloads: [Deployment/api, Deployment/web, StatefulSet/queue, DaemonSet/agent]
+    kubernetes.controllers: {}
+    kubernetes.workload-health: { done: true, available: 1 }
+    page: { ok: true }
     cluster: { dbClusters: [ { engine: aurora-postgresql, port: 5432, earliestRestorableTime: now-7d, latestRestorableTime: now-5m } ] }
     aws.rds.restore: { endpoint: copy.example }
     aws.rds.cut-over: { endpoint: orders.example }
@@ -47,9 +59,6 @@ cases:
     expect: { outcome: failed, undone: [switchCluster] }
   - name: a table is restored, and switched manually
     params: { kind: table }
-    answers:
-      table: { continuousBackupsDescription: { pointInTimeRecoveryDescription: { latestRestorableDateTime: now } } }
-      active: { table: { tableStatus: ACTIVE } }
     responders: [ { at: copy, by: hanako, approve: true } ]
     expect: { outcome: handed-over, ran: [copy/ofTable] }
   - name: a time before the backup is refused
@@ -74,3 +83,47 @@ cases:
       - { at: switch, by: hanako, approve: true }
       - { at: switch, by: taro, approve: true }
     expect: { outcome: done, message: "give clients the new secret. IAM logins fail until" }
+  - name: DocumentDB is switched like Aurora, and no SQL probe counts for it
+    params: { probeSchema: shop }
+    answers: { cluster: { dbClusters: [ { engine: docdb, latestRestorableTime: now } ] } }
+    responders:
+      - { at: copy, by: hanako, approve: true }
+      - { at: checked, by: jiro, answer: {} }
+      - { at: switch, by: hanako, approve: true }
+      - { at: switch, by: taro, approve: true }
+    expect: { outcome: done, verified: false, message: No write was tested, ran: [copy/ofCluster, switchCluster] }
+  - name: the users of a table are switched, and the application is tested
+    params: { kind: table, variable: TABLE, cluster: prod-a, appUrl: "https://shop.example/orders" }
+    responders:
+      - { at: copy, by: hanako, approve: true }
+      - { at: prepared, by: jiro, answer: {} }
+      - { at: repoint/point, by: hanako, approve: true }
+      - { at: resumed, by: jiro, answer: {} }
+    expect: { outcome: done, verified: true, states: { repoint/users.0/restart: skipped, repoint/users.1/restart: done } }
+  - name: an application that fails gets its old table back
+    params: { kind: table, variable: TABLE, cluster: prod-a, appUrl: "https://shop.example/orders" }
+    answers: { page: { status: 500 } }
+    responders:
+      - { at: copy, by: hanako, approve: true }
+      - { at: prepared, by: jiro, answer: {} }
+      - { at: repoint/point, by: hanako, approve: true }
+      - { at: resumed, by: jiro, answer: {} }
+      - { at: application/page, by: taro, choose: undo, reason: it did not help }
+    expect: { outcome: failed, inputs: { repoint/maps.0/configMap/undo: { to: '"orders"' } } }
+  - name: nothing is switched unless everything can be
+    params: { kind: table, variable: TABLE, cluster: prod-a, appUrl: "https://shop.example/orders" }
+    answers: { named: { places: [{ object: ConfigMap/orders }], others: [CronJob/report] } }
+    responders:
+      - { at: copy, by: hanako, approve: true }
+      - { at: prepared, by: jiro, answer: {} }
+    expect: { outcome: handed-over, message: CronJob/report, ran: [copy/ofTable] }
+  - name: a variable of Argo CD is left to Git
+    params: { kind: table, variable: TABLE, cluster: prod-a, appUrl: "https://shop.example/orders" }
+    answers: { kubernetes.controllers: { reverts: true } }
+    responders:
+      - { at: copy, by: hanako, approve: true }
+      - { at: prepared, by: jiro, answer: {} }
+    expect: { outcome: handed-over, ran: [copy/ofTable] }
+  - name: a variable without its cluster is refused before the restore
+    params: { kind: table, variable: TABLE }
+    expect: { outcome: refused, ran: [] }

@@ -3,10 +3,11 @@ title: Restore a database to a point in time, and switch to it
 category: databases
 owner: "@platform-sre"
 summary: >-
-  For RDS, Aurora and DynamoDB in the target's region. After approval, it restores a copy next to the damaged database.
-  You check the data and stop the writers. After a second approval, an RDS or Aurora copy takes over the name and
-  endpoint; for DynamoDB you switch the applications yourself. Nothing is deleted, so you pay for both. Writes after the
-  restore time, deleted databases, DocumentDB and Neptune need manual work.
+  For RDS, Aurora, DocumentDB, Neptune and DynamoDB in the target's region. After approval, it restores a copy next to the damaged
+  database. You check the data and stop the writers. After a second approval, the copy takes over the name and endpoint. For
+  DynamoDB, it changes the "variable" that names the table in one namespace instead. With "appUrl" it ends by testing the
+  application. Nothing is deleted, so you pay for both. Writes after the restore time, deleted databases, elastic clusters of
+  DocumentDB, Neptune Analytics, and the settings and other clients of a table need manual work.
 symptoms:
   - rows or a table were deleted by mistake
   - data in the database is corrupt
@@ -22,6 +23,10 @@ parameters:
   time: { type: timestamp, optional: true, description: "A time just before the damage. Without it, the latest state is restored, including the damage" }
   probeSchema: { type: string, default: "", description: The database in which to test a write; empty skips the test }
   probeLogin: { type: secret, default: "secret:env/DB_PROBE_LOGIN", description: User and password for that write }
+  appUrl: { type: url, optional: true, description: A page of the application that reads the database; it must answer at the end }
+  variable: { type: string, default: "", pattern: "[-._a-zA-Z0-9]{0,253}", description: "For DynamoDB, the variable that names the table, such as ORDERS_TABLE" }
+  cluster: { type: cluster, optional: true, description: The Kubernetes cluster whose workloads have that variable }
+  namespace: { type: name, default: default, description: Their namespace }
 
 steps:
   # Diagnose.
@@ -30,8 +35,8 @@ steps:
     finish:
       outcome: handed-over
       message: ${params.database} has no continuous backup. Check its snapshots and AWS Backup.
-  - assert: '!(steps.backup.engine in ["docdb", "neptune"])'
-    message: ${params.database} uses the engine ${steps.backup.engine}. Restore it in its own console.
+  - assert: params.variable == "" || (params.kind == "table" && params.cluster.hasValue())
+    message: '"variable" is for kind=table, and needs "cluster".'
   - set:
       time: params.time.orValue(steps.backup.latest)
       stem: >-                            # RDS takes no two hyphens in a row
@@ -57,13 +62,30 @@ steps:
       as the original until you delete it. The original is not touched. Approve only if the damage came after that time.
     run: db-copy
     with: { database: "${params.database}", kind: "${params.kind}", name: "${vars.stem}-new", time: "${vars.time}" }
-  - when: params.kind == "table"
+  - when: params.kind == "table" && params.variable == ""
     finish:
       outcome: handed-over
       message: >-
         The table ${vars.stem}-new has the items of ${vars.time}. DynamoDB cannot rename it: copy items back, or point the
         applications at it. Before that set its TTL, tags, auto scaling, streams, alarms, policies and backups.
+  - id: prepared
+    when: params.kind == "table"
+    ask:
+      who: ["@owner"]
+      text: The table ${vars.stem}-new has the items of ${vars.time}. Check it. If only some items are needed, copy them back and abort this run.
+      checklist:
+        - The copy has the data, without the damage.
+        - The IAM policies of the applications allow the new table.
+        - It has the TTL, tags, auto scaling, streams, alarms and backups that it needs; a restore copies none of them.
+        - Everything that writes to the original is stopped.
+      within: 12h
+  - id: repoint
+    when: params.kind == "table"
+    target: ${params.cluster.value()}
+    run: table-switch
+    with: { namespace: "${params.namespace}", variable: "${params.variable}", from: "${params.database}", to: "${vars.stem}-new" }
   - id: checked
+    when: params.kind != "table"
     ask:
       who: ["@owner"]
       text: >-
@@ -78,9 +100,10 @@ steps:
   # Switch. An undo swaps the names back, when a responder orders it.
   - id: switch
     title: Give the copy the name ${params.database}
+    when: params.kind != "table"
     gate: >-
       Switch ${params.database} to the data of ${vars.time}? All connections break for some minutes. Later writes remain
-      in ${vars.stem}-old, as do its replicas and proxies. ${steps.checked.by} has checked the copy.
+      in ${vars.stem}-old, as do its replicas and proxies. ${steps.checked.by.value()} has checked the copy.
     steps:
       - id: switchInstance
         title: Swap the names of the instances
@@ -94,17 +117,35 @@ steps:
         with: { kind: cluster, name: "${params.database}", replacement: "${vars.stem}-new", retired: "${vars.stem}-old" }
 
   # Verify.
+  - set: { writes: 'params.probeSchema != "" && steps.backup.engine.matches("postgres|mysql|mariadb")' }
   - id: writable
-    when: params.probeSchema != ""
+    when: vars.writes
     run: db-writable
     with: { engine: "${steps.backup.engine}", port: "${steps.backup.port}", schema: "${params.probeSchema}",
             host: "${steps.switchInstance.endpoint.orValue(steps.switchCluster.endpoint.orValue(''))}",
             login: "${params.probeLogin}" }
+  - id: resumed
+    when: params.appUrl.hasValue()
+    ask:
+      who: ["@owner"]
+      text: The switch is done. Move any proxy, start what you have stopped, and restart clients that keep old connections. The application is tested next.
+      within: 4h
+  - { id: application, when: params.appUrl.hasValue(), run: application-connects, with: { url: "${params.appUrl.value()}" } }
+  - set: { tested: 'translated(params.appUrl.hasValue() ? "The application answers." : "The application was not tested; start its writers again.")' }
+  - id: switched
+    when: params.kind == "table"
+    finish:
+      outcome: done
+      verified: ${params.appUrl.hasValue()}
+      message: >-
+        ${params.namespace} uses ${vars.stem}-new. ${vars.tested.en} Change ${params.variable} in its source too, and switch the other
+        clients. Keep ${params.database} for three days at least: it has the later writes.
   - finish:
       outcome: done
+      verified: ${vars.writes || params.appUrl.hasValue()}
       message: >-
-        ${params.database} has the data of ${vars.time}.${params.probeSchema == "" ? " No write was tested." : ""} Move proxies and replicas
-        first, then restart clients and writers. Keep ${vars.stem}-old for three days at least: it has the later writes.${
+        ${params.database} has the data of ${vars.time}.${!vars.writes ? " No write was tested." : ""} Proxies and replicas stay
+        with the old one until you move them. ${vars.tested.en} Keep ${vars.stem}-old for three days at least: it has the later writes.${
         "masterUserSecret" in steps.copy.differences ? " The managed master password stays with it, and is rotated and deleted with it:"
         + " turn password management on for " + params.database + ", and give clients the new secret." : ""}${
         "resourceId" in steps.copy.differences ? " IAM logins fail until the policies with rds-db:connect name the new resource id." : ""}

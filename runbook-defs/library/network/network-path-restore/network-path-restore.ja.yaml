@@ -17,7 +17,6 @@ parameters.goodAt: 通信できていた最近の時刻
 parameters.only: この文字列（ポートなど）を含むルールに限定
 parameters.region: リージョン。空なら対象のリージョン
 parameters.port: 最後の確認に使う TCP ポート
-parameters.host: 最後にワーカーから接続を確認するホスト
 parameters.between: Reachability Analyzer で確認する送信元と宛先（インスタンスまたは ENI）
 limits.maxAge: 復元する状態として許容する古さ
 limits.maxRules: 1 回の実行で復元するルール数の上限
@@ -50,3 +49,12 @@ finding.evidence.0: '失われたルール: ${steps.drift.lostInWords.ja}。'
 finding.evidence.1: '追加されたルール: ${steps.drift.addedInWords.ja}。'
 finding.evidence.2: '直近の変更: ${steps.changes.inWords.ja}。'
 finding.advice: 意図した変更かどうか確認してください。
+parameters.host: 最後にワーカー（from を指定した場合はその Pod）から接続できるべきホスト
+parameters.from: 変更の前後に Pod から host への接続をテストするワークロード（Deployment/api など）
+parameters.cluster: そのワークロードのクラスター
+parameters.namespace: その Namespace
+caller.message: Pod からテストするには cluster と host が必要です。
+earlier.title: 変更前に接続をテスト
+later.title: 変更後に接続をテスト
+stillBlocked.message: ルールは復元しました。${steps.later.summary.value().ja}他の遮断箇所を network-path-diagnose で確認してください。
+fromPod.message: '${params.resource} のルールを復元しました。変更前: ${steps.earlier.summary.value().ja}現在: ${steps.later.summary.value().ja}ルールをコードで管理している場合は、コードも修正してください。'

@@ -2,6 +2,7 @@ test: network-path-restore
 given:
   params: { resource: sg-0123abcd, goodAt: "2026-01-05T08:00:00Z" }
   answers:
+    kubernetes.pod-path: { pod: web-1, addresses: ["api:8080"], testable: true }
     changes/trail: {}
     record: {}
     past:
@@ -181,3 +182,13 @@ cases:
         configurationItems:
           - configuration: '{"ipPermissions": [{"ipProtocol": "tcp", "fromPort": 443, "toPort": 443, "ipRanges": ["10.0.0.0/8"]}]}'
     expect: { message: lost TCP 443 from 10.0.0.0/8 }
+  - name: the caller's pod tests the path before and after
+    params: { only: "5432", from: Deployment/web, cluster: prod-a, host: api }
+    answers: { earlier/connect: { closed: ["api:8080"] }, later/connect: { open: ["api:8080"] } }
+    responders: [{ at: each.0/permission/inbound, by: hanako, approve: true }]
+    expect: { outcome: done, verified: true, message: "Before: Deployment/web cannot connect" }
+  - name: a pod that still cannot connect is handed over
+    params: { only: "5432", from: Deployment/web, cluster: prod-a, host: api }
+    answers: { kubernetes.connect: { closed: ["api:8080"] } }
+    responders: [{ at: each.0/permission/inbound, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: cannot connect }

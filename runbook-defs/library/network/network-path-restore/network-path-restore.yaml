@@ -25,7 +25,11 @@ parameters:
   only: { type: string, default: "", max: 100, description: Only rules that contain this text such as a port }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
   port: { type: int, default: 443, min: 1, max: 65535, description: The TCP port for the two checks at the end }
-  host: { type: string, optional: true, description: The host that the worker must be able to connect to at the end }
+  host: { type: string, optional: true, description: "The host that the worker, or else the caller in from, must reach at the end" }
+  from: { type: string, default: "", pattern: "([A-Z][A-Za-z]+/[-a-z0-9.]+)?",
+          description: "A workload such as Deployment/api, whose pod tests the host before and after the change" }
+  cluster: { type: cluster, optional: true, description: The cluster of that workload }
+  namespace: { type: name, default: default, description: Its namespace }
   between: { type: list, of: string, default: [], max: 2,
              description: Source and destination (instances or interfaces) for Reachability Analyzer }
 limits:
@@ -52,6 +56,9 @@ preflight:
     message: ${params.goodAt} is not within the last ${limits.maxAge}.
   - assert: size(params.between) != 1
     message: Set "between" to both a source and a destination.
+  - id: caller
+    assert: params.from == "" || (params.cluster.hasValue() && params.host.hasValue())
+    message: A test from a pod needs "cluster" and "host".
   # Each rule is one line. Group: in|out PROTOCOL FROM-PORT TO-PORT PEER. Route: DESTINATION TARGET.
   # ACL: in|out NUMBER allow|deny PROTOCOL FROM-PORT TO-PORT NETWORK.
   - id: drift
@@ -112,6 +119,12 @@ protect:
         lookupAttributes: [ { attributeKey: ResourceName, attributeValue: "${params.resource}" } ]
     evidence: Who changed ${params.resource}, and how
     keep: { count: size(result.events) }
+  - id: earlier
+    title: Test the connection before the change
+    when: params.from != ""
+    target: ${params.cluster.value()}
+    run: connection-test
+    with: { namespace: "${params.namespace}", from: "${params.from}", to: "${params.host.value()}:${params.port}" }
 
 act:
   - id: each                              # each of these blocks needs approval, and can be undone
@@ -150,6 +163,23 @@ verify:
   - when: "!steps.analyzer.open.orValue(true)"
     finish: { outcome: handed-over,
               message: "The rules are back, but the path is not: ${steps.analyzer.why.orValue('')}" }
+  - id: later
+    title: Test the connection after the change
+    when: params.from != ""
+    target: ${params.cluster.value()}
+    run: connection-test
+    with: { namespace: "${params.namespace}", from: "${params.from}", to: "${params.host.value()}:${params.port}", await: open }
+  - id: stillBlocked
+    when: steps.later.blocked.orValue(false)
+    finish: { outcome: handed-over, message: "The rules are back. ${steps.later.summary.value().en} Use network-path-diagnose to see what else blocks." }
+  - id: fromPod
+    when: params.from != ""
+    finish:
+      outcome: done
+      verified: ${steps.earlier.blocked.orValue(false) && steps.later.connects.orValue(false)}
+      message: >-
+        ${params.resource} has its rules back. Before: ${steps.earlier.summary.value().en} Now: ${steps.later.summary.value().en}
+        If code manages the rules, fix the code too.
   - id: connects
     when: params.host.hasValue()
     action: tcp.probe

@@ -2,6 +2,7 @@ test: network-policy-restore
 given:
   params: { namespace: shop, steady: 5s }
   answers:
+    kubernetes.pod-path: { pod: web-1, addresses: ["api:8080"], testable: true }
     kubernetes.recovery: { gone: true, by: errors, summary: { en: The error rate has gone from 40 % to 0 %. } }
     control: {}
     all:
@@ -88,3 +89,34 @@ cases:
     params: { policy: deny-all, delete: true }
     responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
     expect: { outcome: done, verified: false, message: could not be measured }
+  - name: the policy that blocks is named, and not the newest
+    mode: diagnose
+    params: { from: Deployment/web, to: "api:8080" }
+    answers: { trace: { policy: api, policyNamespace: shop, cause: { en: It blocks. } } }
+    expect: { outcome: handed-over, message: policy=api, ran: [] }
+  - name: a new policy that allows the connection is not suspected
+    params: { from: Deployment/web, to: "api:8080" }
+    expect: { outcome: handed-over, states: { untraced: done }, ran: [] }
+  - name: one end is not enough
+    params: { from: Deployment/web }
+    expect: { outcome: refused, ran: [] }
+  - name: a connection that fails before and works after verifies the change
+    params: { policy: deny-all, delete: true, from: Deployment/web, to: "api:8080" }
+    answers: { earlier/connect: { closed: ["api:8080"] }, later/connect: { open: ["api:8080"] } }
+    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    expect: { outcome: done, verified: true, states: { reconnected: done } }
+  - name: a connection that still fails is handed over
+    params: { policy: deny-all, delete: true, from: Deployment/web, to: "api:8080" }
+    answers: { kubernetes.connect: { closed: ["api:8080"] } }
+    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    expect: { outcome: handed-over, message: still cannot connect }
+  - name: a connection that worked before proves nothing
+    params: { policy: deny-all, delete: true, from: Deployment/web, to: "api:8080" }
+    answers: { kubernetes.connect: { open: ["api:8080"] }, kubernetes.recovery: { by: diagnosis } }
+    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    expect: { outcome: done, verified: false }
+  - name: a test that is denied does not stop the fix
+    params: { policy: deny-all, delete: true, from: Deployment/web, to: "api:8080" }
+    answers: { kubernetes.connect: { error: denied } }
+    responders: [{ at: remove, by: hanako, approve: true }, { at: remove, by: taro, approve: true }]
+    expect: { outcome: done, states: { restored: done } }

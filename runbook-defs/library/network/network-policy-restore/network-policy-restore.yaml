@@ -3,10 +3,11 @@ title: Restore a NetworkPolicy, or remove a new one that blocks traffic
 category: network
 owner: "@platform-sre"
 summary: >-
-  Kubernetes keeps no history of policies. With "saved" (the spec from your Git repository or backup), it sets the named
-  policy to that spec. With "delete" it deletes the named policy. With neither it only reports the suspect: the policy
-  that was created or edited last, within two hours. Both changes need approval, and an undo restores the previous state. It does not touch
-  quarantines, or policies that Argo CD or Flux would revert. It sends no request itself.
+  Kubernetes keeps no history of policies. With "saved" (the spec from your Git repository or backup), it sets the named policy to
+  that spec. With "delete" it deletes the named policy. With neither it only reports the suspect: the policy that was created or
+  edited last, within two hours. Both changes need approval, and an undo restores the previous state. It does not touch quarantines,
+  or policies that Argo CD or Flux would revert. With "from" and "to", it names the policy that blocks this connection, and tests it
+  from the caller's pod before and after the change, if tasuki.yml allows the image netcheck.
 symptoms: [pods cannot reach each other after a change, new default-deny policy, NetworkPolicy was deleted or edited]
 target: cluster
 max-duration: 45m
@@ -20,6 +21,9 @@ parameters:
   saved: { type: text, default: "", max: 8000, pattern: '(?s)(\s*\{.*"podSelector".*\}\s*)?',
            description: "Its good spec as JSON, such as from yq -o=json .spec FILE" }
   delete: { type: bool, default: false, description: Delete the named policy instead }
+  from: { type: string, optional: true, pattern: "[A-Z][A-Za-z]+/[-a-z0-9.]+", description: "The caller, such as Deployment/web" }
+  to: { type: string, default: "", pattern: "([a-z0-9][-a-z0-9.]*:[1-9][0-9]{0,4})?", description: "What it calls, such as api:8080 or api.shop:8080" }
+  fromNamespace: { type: name, optional: true, description: "The namespace of the caller, if that is another one" }
   recent: { type: duration, default: 2h, min: 1m, max: 7d, description: A policy that was created or edited within this time is suspected }
   steady: { type: duration, default: 1m, min: 5s, max: 15m, description: How long to watch that nobody changes it back }
 
@@ -30,11 +34,33 @@ preflight:
   - id: either
     assert: params.saved == "" || !params.delete
     message: Specify either "saved" or "delete".
+  - id: bothEnds
+    assert: params.from.hasValue() == (params.to != "")
+    message: Specify both "from" and "to", or neither.
+  - set: { callers: params.fromNamespace.orValue(params.namespace) }
+  - id: trace
+    when: params.from.hasValue() && params.policy == ""
+    action: kubernetes.pod-path
+    with: { namespace: "${vars.callers}", from: "${params.from.value()}", to: "${params.to}" }
   - id: policies
     run: network-policy-state
     with: { namespace: "${params.namespace}", policy: "${params.policy}", saved: "${params.saved}", recent: "${params.recent}" }
 
 decide:
+  - id: traced
+    when: steps.trace.policy.orValue("") != ""
+    finish:
+      outcome: handed-over
+      finding:
+        object: NetworkPolicy/${steps.trace.policy.value()}
+        cause: ${steps.trace.cause.value().en}
+        evidence: ["${steps.trace.change.value().en}"]
+        advice: >-
+          Check whether that was intended. To change it, start again with namespace=${steps.trace.policyNamespace.value()},
+          policy=${steps.trace.policy.value()}, fromNamespace=${vars.callers}, and saved or delete=true.
+  - id: untraced
+    when: steps.trace.hasValue()
+    finish: { outcome: handed-over, message: "${steps.trace.cause.value().en} For security groups and routes, use network-path-diagnose." }
   - id: noQuarantine
     assert: "!steps.policies.quarantine"
     message: ${params.policy} keeps compromised pods in quarantine. Undo the run that made it instead.
@@ -90,6 +116,12 @@ protect:
     with: { apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, namespace: "${params.namespace}" }
     evidence: The policies before any change
     keep: { count: size(result.items) }
+  - id: earlier
+    title: Test the connection before the change
+    when: params.from.hasValue()
+    run: connection-test
+    with: { namespace: "${vars.callers}", from: "${params.from.value()}", to: "${params.to}" }
+  - set: { testResult: 'steps.earlier.summary.orValue(translated("No connection was tested."))' }
 
 act:
   - id: remove
@@ -97,7 +129,7 @@ act:
     when: params.delete
     gate: >-
       Delete the NetworkPolicy ${vars.name} of ${params.namespace}? Pods that no other policy selects are then open to all
-      traffic. Pods that another one selects lose what this one allows.
+      traffic. Pods that another one selects lose what this one allows. ${vars.testResult.en}
     action: kubernetes.delete
     with: { kind: NetworkPolicy, namespace: "${params.namespace}", name: "${vars.name}", uid: "${vars.was.?metadata.?uid.orValue('-')}" }
     undo:
@@ -109,7 +141,7 @@ act:
   - id: put
     title: Set ${vars.name} to the saved spec
     when: params.saved != ""
-    gate: Set the NetworkPolicy ${vars.name} of ${params.namespace} to the saved spec?
+    gate: Set the NetworkPolicy ${vars.name} of ${params.namespace} to the saved spec? ${vars.testResult.en}
     action: kubernetes.apply
     with: { kind: NetworkPolicy, namespace: "${params.namespace}", name: "${vars.name}", force: true,
             manifest: { spec: "${vars.specs[0]}" } }
@@ -136,6 +168,22 @@ verify:
     every: 5s
     stable: ${params.steady}
     within: ${params.steady + duration("2m")}
+  - id: later
+    title: Test the connection after the change
+    when: params.from.hasValue()
+    run: connection-test
+    with: { namespace: "${vars.callers}", from: "${params.from.value()}", to: "${params.to}", await: open }
+  - id: stillBlocked
+    when: steps.later.blocked.orValue(false)
+    finish:
+      outcome: handed-over
+      message: The change stays, but ${params.from.value()} still cannot connect to ${params.to}. Diagnose again without "policy" to see what else blocks.
+  - id: reconnected
+    when: steps.earlier.blocked.orValue(false) && steps.later.connects.orValue(false)
+    finish:
+      outcome: done
+      verified: true
+      message: ${params.from.value()} could not connect to ${params.to} before the change of ${vars.name}, and can now. Fix the policy's source too.
   - id: harm                              # pods whose packets are dropped may look healthy to a diagnosis
     run: harm-is-gone
     with: { namespace: "${params.namespace}", workload: "", steady: "${params.steady}", ignore: [diagnosis] }

@@ -3,6 +3,7 @@ given:
   target: { name: prod-a, region: ap-northeast-1 }
   params: { namespace: shop, pod: api-1 }
   answers:
+    kubernetes.pod-path: { pod: api-1, addresses: ["10.96.0.1:443"] }
     pod: { uid: 0b7a4f9e-6a0e, nodeName: n1, serviceAccount: api, owner: ReplicaSet/api, images: [api] }
     pod-not-quarantined/suspect: {}
     spec: { secrets: [db, tls] }
@@ -169,3 +170,61 @@ cases:
   - name: any other rule of Falco about a pod proposes it
     alert: { source: falco, name: Read sensitive file untrusted, cluster: prod-a, labels: { source: syscall, namespace: shop, pod: web-1 } }
     expect: { starts: { start: propose, params: { namespace: shop, pod: web-1 } } }
+
+  - name: a connection that worked and now fails proves it, whatever the network is called
+    answers:
+      kubernetes.pod-path: { pod: api-1, addresses: ["10.96.0.1:443"], testable: true }
+      kubernetes.connect: { open: ["10.96.0.1:443"] }
+      later.0/again/connect: { closed: ["10.96.0.1:443"] }
+      agents: {}
+    responders: [{ at: contain, by: hanako, approve: true }]
+    expect: { outcome: done, message: connections that worked before fail now }
+
+  - name: a connection that still works refutes it
+    answers:
+      kubernetes.pod-path: { pod: api-1, addresses: ["10.96.0.1:443"], testable: true }
+      kubernetes.connect: { open: ["10.96.0.1:443"] }
+    responders: [{ at: contain, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: "NOT contained: api-1 can still connect" }
+
+  - name: a connection that failed before proves nothing
+    answers:
+      kubernetes.pod-path: { pod: api-1, addresses: ["10.96.0.1:443"], testable: true }
+      kubernetes.connect: { closed: ["10.96.0.1:443"] }
+    responders: [{ at: contain, by: hanako, approve: true }, { at: tested, silent: true }]
+    expect: { outcome: handed-over, message: nobody has tested it }
+
+  - name: a test that cannot run afterwards proves nothing
+    answers:
+      kubernetes.pod-path: { pod: api-1, addresses: ["10.96.0.1:443"], testable: true }
+      kubernetes.connect: { open: ["10.96.0.1:443"] }
+      later.0/again/connect: { error: invalid }
+    responders: [{ at: contain, by: hanako, approve: true }, { at: tested, silent: true }]
+    expect: { outcome: handed-over, message: nobody has tested it }
+
+  - name: an earlier connection that stays open is left to a responder
+    answers:
+      kubernetes.pod-path: { pod: api-1, addresses: ["10.96.0.1:443"], testable: true }
+      kubernetes.connect: { open: ["10.96.0.1:443"] }
+      later.0/again/connect: { closed: ["10.96.0.1:443"], established: 1 }
+    responders: [{ at: contain, by: hanako, approve: true }, { at: tested, silent: true }]
+    expect: { outcome: handed-over, message: nobody has tested it }
+
+  - name: every pod needs its proof
+    params: { scope: owner }
+    answers:
+      kubernetes.pod-path: { pod: api-1, addresses: ["10.96.0.1:443"], testable: true }
+      kubernetes.connect: { open: ["10.96.0.1:443"] }
+      later.0/again/connect: { closed: ["10.96.0.1:443"] }
+      earlier.1/baseline/connect: { closed: ["10.96.0.1:443"] }
+    responders: [{ at: contain, by: hanako, approve: true }, { at: tested, silent: true }]
+    expect: { outcome: handed-over, message: nobody has tested it }
+
+  - name: the proof does not contain a privileged pod
+    answers:
+      kubernetes.pod-path: { pod: api-1, addresses: ["10.96.0.1:443"], testable: true }
+      kubernetes.connect: { open: ["10.96.0.1:443"] }
+      later.0/again/connect: { closed: ["10.96.0.1:443"] }
+      spec: { nodeAccess: [privileged] }
+    responders: [{ at: contain, by: hanako, approve: true }]
+    expect: { outcome: handed-over, message: "NOT contained: it is privileged" }

@@ -3,15 +3,18 @@ title: Quarantine pods that may be compromised
 category: security
 owner: "@platform-sre"
 summary: >-
-  Saves manifests and logs as evidence (in evidence.folder). After approval, it removes all labels from the pods,
-  applies a NetworkPolicy that allows nothing, and cordons the reported pod's node. These changes stay, and the pods
-  keep running for forensics. A Deployment starts new pods from the same image; a StatefulSet cannot. The run ends with
-  "NOT contained" unless the network is known to enforce the policy and a responder has tested it. You must capture memory,
-  revoke credentials, isolate the node, block the image and delete the pods yourself.
+  Saves manifests and logs as evidence (in evidence.folder). After approval, it removes all labels from the pods, applies a
+  NetworkPolicy that allows nothing, and cordons the reported pod's node. These changes stay, and the pods keep running for
+  forensics. A Deployment starts new pods from the same image; a StatefulSet cannot. If tasuki.yml allows the image netcheck, it
+  proves the quarantine: from each pod, a connection to the cluster's API or DNS works before and fails after, and no earlier TCP
+  connection is left. Without that proof, the run ends with "NOT contained" unless the network is known to enforce the policy and a
+  responder has tested it. You must capture memory, revoke credentials, isolate the node, block the image and delete the pods
+  yourself.
 symptoms: [shell in a container, crypto miner in a pod, reverse shell, container escape, pod is compromised]
 # Changes: after it has saved evidence, it cordons the pod's node, and replaces the labels of the pods with one that a
 #          deny-all NetworkPolicy selects. It deletes nothing, and the changes stay.
-# Asks:    for one approval of both changes. Afterwards, if no way around the quarantine is known, for a test of it.
+# Asks:    for one approval of both changes. Afterwards, if no way around the quarantine is known and its own test has
+#          proved nothing, for a test of it.
 # Refuses: pods of a system namespace, and more pods than the limit maxPods.
 target: cluster
 max-duration: 8h
@@ -118,6 +121,11 @@ protect:
     evidence: ${params.pod} before its quarantine
     action: kubernetes.get
     with: { kind: Pod, namespace: "${params.namespace}", name: "${params.pod}" }
+  - id: earlier
+    title: What can each pod reach now?
+    foreach: { in: vars.pods, as: name, at-most: 5, max: "${limits.maxPods}" }
+    steps:
+      - { id: baseline, run: connection-test, with: { namespace: "${params.namespace}", from: "Pod/${name}" } }
 
 act:
   - id: contain
@@ -156,38 +164,57 @@ verify:
       text: ${vars.notice.en}
       ja: ${vars.notice.ja}
       pager: ${params.pager}
+  - set: { connected: "steps.earlier.filter(e, e.steps.baseline.connects.orValue(false)).map(e, e.item)" }
+  - id: later
+    title: Do those connections fail now?
+    foreach: { in: vars.connected, as: name, at-most: 5, max: "${limits.maxPods}" }
+    steps:
+      - { id: again, run: connection-test, with: { namespace: "${params.namespace}", from: "Pod/${name}", await: closed } }
+  - set:
+      leaking: steps.later.filter(e, e.steps.again.connects.orValue(false)).map(e, e.item)
+      enforced: size(steps.later.filter(e, e.steps.again.blocked.orValue(false))) == size(vars.pods)
+      lingering: sum(steps.later.map(e, e.steps.again.established.orValue(0)))
+  - set:                                  # what was measured counts for more than what is known of the network
+      remaining: >-
+        translated(size(vars.leaking) > 0 ? fill("{0} can still connect", vars.leaking.join(", "))
+        : !vars.enforced ? vars.gaps.en : size(steps.reach.gaps) > 0 ? steps.reach.gapsInWords.en : "")
+      proved: vars.enforced && vars.lingering == 0
   - id: open
-    when: vars.gaps.en != ""
+    when: vars.remaining.en != ""
     finish:
       outcome: handed-over
       message: >-
-        The pods are in quarantine but NOT contained: ${vars.gaps.en}. Unless you close those gaps and test the pods' connections, isolate ${steps.pod.nodeName}
+        The pods are in quarantine but NOT contained: ${vars.remaining.en}. Unless you close those gaps and test the pods' connections, isolate ${steps.pod.nodeName}
         with compromised-node-isolate. Then rotate the Secrets (${listed(steps.reach.secrets, "none")}) and contain the roles (${steps.reach.rolesInWords.en}).
-  - id: tested                            # Tasuki itself runs nothing in a pod that may be compromised
+  - id: tested
     title: Test the quarantine
+    when: "!vars.proved"
     ask:
       who: ["@owner"]
       text: >-
         ${params.namespace}/${params.pod} is NOT contained until it is tested. Try a new connection from it to an address that it
         used to reach, such as: kubectl debug -it -n ${params.namespace} ${params.pod} --image=busybox -- nc -w 3 ADDRESS PORT.
-        Then check with netstat there that its earlier connections have ended.
+        Then check with netstat there that its earlier connections have ended.${vars.enforced ?
+        " In Tasuki's own test new connections failed. Earlier ones that are still open: " + string(vars.lingering) + "." : ""}
       fields:
         blocked: { type: bool, description: "New connections fail, and the earlier ones have ended" }
       within: 1h
     on-timeout: continue
+  - set: { answer: "steps.tested.optFlatMap(form, form.blocked)" }
   - id: leaks
-    when: "!steps.tested.blocked.orValue(false)"
+    when: "!vars.proved && !vars.answer.orValue(false)"
     finish:
       outcome: handed-over
       message: >-
-        The pods are in quarantine but NOT contained: ${steps.tested.blocked.hasValue() ? "the test found a connection" : "nobody has
+        The pods are in quarantine but NOT contained: ${vars.answer.hasValue() ? "the test found a connection" : "nobody has
         tested it"}. Isolate ${steps.pod.nodeName} with compromised-node-isolate. Then rotate the Secrets
         (${listed(steps.reach.secrets, "none")}), and contain the pods' roles.
   - id: contained
     finish:
       outcome: done
       message: >-
-        The pods are under ${steps.quarantine.policy}, a responder has tested that ${params.pod} has no connections, and
+        The pods are under ${steps.quarantine.policy}, ${vars.proved ? "connections that worked before fail now"
+        : "a responder has tested that " + params.pod + " has no connections"}, and
         ${steps.pod.nodeName} is cordoned. Rotate the Secrets (${listed(steps.reach.secrets, "none")}) with leaked-secret-rotate, and contain the
         roles (${steps.reach.rolesInWords.en}) with compromised-identity-contain or kubernetes-access-revoke. Release a clean image and
         block the old one in your admission policy. Capture the pods' memory, and delete them only when forensics is done.

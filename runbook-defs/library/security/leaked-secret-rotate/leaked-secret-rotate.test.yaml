@@ -2,6 +2,9 @@ test: leaked-secret-rotate
 given:
   params: { secret: shop/db }
   answers:
+    kubernetes.users: { workloads: [Deployment/api, StatefulSet/queue, DaemonSet/agent] }
+    renewed: { fingerprint: bbb }
+    synced: { synced: 1-new }
     before: { arn: "arn:aws:secretsmanager:eu-west-1:111122223333:secret:shop/db-AbCdEf", rotationEnabled: true,
               versionIdsToStages: { v1: [AWSCURRENT, AWSPENDING] } }
     calls: { events: [ { eventName: GetSecretValue, username: mallory }, { eventName: DescribeSecret, username: audit } ] }
@@ -58,3 +61,17 @@ cases:
     mode: diagnose
     answers: { calls: { truncated: true, events: [ { eventName: DescribeSecret } ] } }
     expect: { message: "read by: unknown" }
+  - name: External Secrets copies the new value, and its users are restarted
+    params: { cluster: prod-a, syncedTo: db }
+    answers: { kubernetes.secret: { fingerprint: aaa, externalSecret: db, synced: 1-old }, kubernetes.workload-health: { done: true, available: 1 } }
+    responders:
+      - { at: secret/rotate, by: hanako, approve: true }
+      - { at: sync/refresh, by: hanako, approve: true }
+      - { at: sync/refresh, by: taro, approve: true }
+      - { at: readers/each, by: hanako, approve: true }
+      - { at: revoked, by: jiro, answer: { proof: SEC-1 } }
+    expect: { outcome: done, states: { readers/renewed: done, readers/each.2/healthy: done } }
+  - name: a Secret that would not follow stops the rotation
+    params: { cluster: prod-a, syncedTo: db }
+    answers: { kubernetes.secret: {} }
+    expect: { outcome: refused, ran: [] }

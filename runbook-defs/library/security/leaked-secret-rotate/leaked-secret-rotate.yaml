@@ -3,11 +3,12 @@ title: Replace a secret or a TLS key that has leaked
 category: security
 owner: "@platform-sre"
 summary: >-
-  Saves who has read the secret, if CloudTrail recorded it. After approval, Secrets Manager rotates the secret, or cert-manager issues a
-  certificate with a new key. For a secret without rotation, a responder stores the new value. Then it restarts the Deployments that you
-  specify, and waits until a responder has revoked the old value. It never sees a value and never restores the old one. For an IAM
-  access key, use compromised-identity-contain. Other Kubernetes Secrets need manual work. The change role also needs
-  lambda:InvokeFunction on your rotation functions, which tasuki permissions cannot list.
+  Saves who has read the secret, if CloudTrail recorded it. After approval, Secrets Manager rotates the secret, or cert-manager
+  issues a certificate with a new key. For a secret without rotation, a responder stores the new value. Then it restarts the
+  Deployments that you specify, and waits until a responder has revoked the old value. No value enters the history, and the old one
+  is never restored. For an IAM access key, use compromised-identity-contain. With "syncedTo", it has External Secrets copy the new
+  value, and restarts exactly the users of that Secret. For other Kubernetes Secrets, use kubernetes-secret-rotate. The change role
+  also needs lambda:InvokeFunction on your rotation functions, which tasuki permissions cannot list.
 symptoms:
   - password or API token was pushed to GitHub
   - secret has leaked and must be rotated
@@ -23,6 +24,7 @@ parameters:
   cluster: { type: cluster, optional: true, description: Of the certificate and the Deployments }
   namespace: { type: name, default: default, description: Their namespace }
   restart: { type: list, of: name, default: [], max: 20, description: Deployments that read it only at startup }
+  syncedTo: { type: name, optional: true, description: The Kubernetes Secret that External Secrets copies it to }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 triggers:
   - source: guardduty                     # no finding names the secret, so the diagnosis asks for it
@@ -40,8 +42,16 @@ steps:
       message: >-
         Find out what has leaked, such as the login that the finding names, and specify either "secret" or
         "certificate".
-  - assert: params.cluster.hasValue() || (params.certificate == "" && size(params.restart) == 0)
-    message: A certificate and Deployments need "cluster".
+  - assert: params.cluster.hasValue() || (params.certificate == "" && size(params.restart) == 0 && !params.syncedTo.hasValue())
+    message: A certificate, Deployments and "syncedTo" need "cluster".
+  - id: copy
+    when: params.syncedTo.hasValue()
+    target: ${params.cluster.value()}
+    action: kubernetes.secret
+    with: { namespace: "${params.namespace}", name: "${params.syncedTo.value()}" }
+  - id: follows
+    assert: steps.copy.optMap(c, c.externalSecret != "" && !c.fixed).orValue(true)
+    message: No ExternalSecret refreshes ${params.namespace}/${params.syncedTo.value()}, so its users would keep a value that stops working.
 
   # Replace. Each of these two has its own finding and approval.
   - id: secret
@@ -53,6 +63,13 @@ steps:
     target: ${params.cluster.value()}
     run: secret-key-reissue
     with: { namespace: "${params.namespace}", certificate: "${params.certificate}" }
+  - when: params.syncedTo.hasValue()
+    target: ${params.cluster.value()}
+    steps:
+      - { id: sync, run: secret-sync, with: { namespace: "${params.namespace}", secret: "${params.syncedTo.value()}" } }
+      - { id: readers, run: secret-users-restart,
+          with: { namespace: "${params.namespace}", secret: "${params.syncedTo.value()}", old: "${steps.copy.fingerprint.value()}" } }
+  - set: { restarted: 'steps.readers.summary.orValue(translated(""))' }
   - id: consumers
     title: Restart the Deployments that still use the old value
     when: size(params.restart) > 0
@@ -77,7 +94,7 @@ steps:
       text: >-
         ${params.secret}${params.certificate} is new, but the leaked one may still work. Revoke the token or certificate
         where it was issued. A rotation with two alternating users keeps the old password: rotate once more,
-        and then restart what uses it again.
+        and then restart what uses it again. ${vars.restarted.en}
       checklist:
         - The old value was tested and is rejected.
         - Sessions that were opened with it are ended.

@@ -1,6 +1,7 @@
 texts: ja
 title: スナップショットからの PVC の復元
-summary: 承認後に、ワークロードの全 Pod を停止し、VolumeSnapshot または EBS スナップショット（AWS Backup のものを含む）から PVC を作り直し、Pod を起動して、データの確認を担当者に求めます。古いボリュームは削除されるまで残り、切り戻すとそれに戻ります。別の PVC やボリュームのスナップショットは takenOf で指定しない限り拒否し、その PVC を使っていないワークロードも拒否します。新しい PVC に元のラベルとアノテーションは付きません。削除済みの PVC は、先に空のものを作成してください。EFS・整合性が必要な複数ボリューム・マルウェアスキャンは手動で対応します。
+summary: >-
+  承認後に、ワークロードの全 Pod を停止し、VolumeSnapshot または EBS スナップショット（AWS Backup のものを含む）から PVC を作り直し、Pod を起動して、データの確認を担当者に求めます。古いボリュームは削除されるまで残り、切り戻すとそれに戻ります。別の PVC やボリュームのスナップショットは takenOf で指定しない限り拒否し、その PVC を使っていないワークロードも拒否します。新しい PVC に元のラベルとアノテーションは付きません。削除済みの PVC は、先に空のものを作成してください。EFS には efs-restore-from-backup を使います。整合性が必要な複数ボリューム・マルウェアスキャンは手動で対応します。
 symptoms.1: ボリュームのデータが破損した
 symptoms.2: ファイルを誤って削除した
 symptoms.3: スナップショットやバックアップから PVC を復元したい
@@ -21,11 +22,9 @@ finding.message: ${params.snapshot} は使用できます。${steps.source.at} �
 unmanaged.message: ${steps.app.managedBy.tool} が Pod を起動したり空の PVC を作成したりします。停止してから paused を指定してください。
 restore.gate: >-
   ${params.workload} を停止し、${params.claim} を ${steps.source.at} の状態に戻しますか？それ以降の書き込みは古いボリューム ${steps.old.volume} にだけ残ります。スナップショットの取得元は ${listed(steps.source.of, "不明なボリューム")} です${vars.of == vars.own ? "" : "（この PVC の現在のボリュームではありません）"}。
-unused.title: PVC を使う Pod がないことを確認
 running.title: Pod が利用可能であることを確認
 check.text: ${params.claim} のデータは正しいですか？Pod はすでに稼働しており、最初の読み取りは低速です。正しくなければ、この実行を切り戻すと古いボリュームに戻ります。その場合、復元後の書き込みは失われます。
 mended.message: >-
   ${params.claim} を復元しました。${steps.harm.summary.ja}不要になったら古いボリューム ${steps.old.volume} を削除してください。
-unused.status: 'この PVC を使っている Pod: ${listed(result.users, "なし")}'
 running.status: Pod ${result.desired} 個中 ${result.available} 個が利用可能
 storage.title: クレームのボリュームを作成するドライバーを確認

@@ -3,12 +3,12 @@ title: Restore a claim from a snapshot
 category: storage
 owner: "@platform-sre"
 summary: >-
-  After approval, stops all pods of the workload, recreates its claim from a VolumeSnapshot or an EBS snapshot (including
-  one from AWS Backup), starts the pods, and asks a responder to check the data. The old volume is kept until someone
-  deletes it, and an undo returns to it. It refuses a snapshot of another claim or volume unless "takenOf" names that
-  source, and a workload whose pods do not use the claim. The new claim has none of the old one's labels and annotations. If
-  the claim was deleted, create an empty one first. EFS, sets of volumes that must be consistent with each other, and
-  malware scans need manual work.
+  After approval, stops all pods of the workload, recreates its claim from a VolumeSnapshot or an EBS snapshot (including one from
+  AWS Backup), starts the pods, and asks a responder to check the data. The old volume is kept until someone deletes it, and an undo
+  returns to it. It refuses a snapshot of another claim or volume unless "takenOf" names that source, and a workload whose pods do
+  not use the claim. The new claim has none of the old one's labels and annotations. If the claim was deleted, create an empty one
+  first. For EFS, use efs-restore-from-backup. Sets of volumes that must be consistent with each other, and malware scans need
+  manual work.
 symptoms:
   - data on a volume is corrupt
   - files were deleted
@@ -109,15 +109,7 @@ act:
       - id: down
         run: workload-scale
         with: { namespace: "${params.namespace}", workload: "${params.workload}", from: "${steps.app.desired}", to: 0 }
-      - id: unused
-        title: No pod has the claim
-        action: kubernetes.list
-        with: { kind: Pod, namespace: "${params.namespace}", limit: 5000 }
-        keep: { users: "result.items.filter(p, params.claim in p.claims).map(p, p.name)" }
-        until: size(result.users) == 0
-        status: 'pods that have the claim: ${listed(result.users, "none")}'
-        every: 5s
-        within: 10m
+      - { id: released, run: claim-released, with: { namespace: "${params.namespace}", claim: "${params.claim}" } }
       - id: swap
         run: claim-replace
         with:

@@ -1,11 +1,7 @@
 texts: ja
 title: EKS クラスターを 1 マイナーバージョン更新
 summary: >-
-  阻害要因を確認し、取得済みのバックアップを指定しない場合は Velero で取得してから、コントロールプレーン、更新が必要なアドオン、マネージドノードグループの順に更新します。
-  各段階で承認を求め、強制ドレインと切り戻しは行いません。
-  同じバージョンで再実行すると続きから進みます。
-  Karpenter・Fargate・独自 AMI のノードは手動で入れ替えます。切り戻しは eks-upgrade-rollback を参照してください。
-  正常性を確認するのは Deployment だけで、StatefulSet と DaemonSet は確認しません。
+  阻害要因を確認し、取得済みのバックアップを指定しない場合は Velero で取得してから、コントロールプレーン、更新が必要なアドオン、マネージドノードグループの順に更新します。 各段階で承認を求め、強制ドレインと切り戻しは行いません。 同じバージョンで再実行すると続きから進みます。 nodegroups を指定しなければ、続いて Karpenter の古いノードを最大 30 台入れ替え、Fargate 上のワークロードを最大 30 件再起動します。AMI を固定したノードや独自 AMI のノード、Fargate 上の Job と保護対象のワークロードは手動で対応します。コントロールプレーンの更新に失敗すると、実行を終了してサポートケースを作成します。アドオンやノードグループの失敗では実行を保留し、担当者が終了した時点でケースを作成します。切り戻しは eks-upgrade-rollback を参照してください。 正常性を確認するのは Deployment だけで、StatefulSet と DaemonSet は確認しません。
 symptoms.1: Kubernetes のサポート終了が近い
 symptoms.2: ノードがコントロールプレーンより古い
 symptoms.3: アップグレードの時期が来た
@@ -52,7 +48,7 @@ recovered.title: 新しいノードで Deployment が稼働するまで確認
 left.title: 目標のバージョンでないノードを確認
 finish-1.message: >-
   ${target.name} は ${vars.version} になりました。
-  手動で入れ替えるノードは残り ${steps.left.count} 台です。
+  手動で入れ替えるノードは残り ${steps.left.count} 台です。${vars.byHand.ja}
   StatefulSet、DaemonSet、この実行の前から停止している Deployment（${listed(vars.down, "なし")}）は確認の対象外です。
   コントロールプレーンは更新から 7 日以内なら 1 バージョン戻せます。
   条件は、クラスターが ACTIVE で、ノードとアドオンが旧バージョンに適合し、ロールバックのインサイトに問題がないことです。
@@ -61,3 +57,5 @@ named.message: >-
   nodegroups に指定できるマネージドノードグループ: ${steps.audit.allGroups.join(", ")}。
 soak.status: 'Pod の半数超を失った Deployment: ${listed(result.down, "なし")}'
 recovered.status: 'Pod の半数超を失った Deployment: ${listed(result.down, "なし")}'
+parameters.karpenterWait: Karpenter による自動の入れ替えを待つ時間
+parameters.supportCase: 更新に失敗したら AWS サポートのケースを作成

@@ -3,6 +3,8 @@ given:
   target: { name: prod-a, eks: shop }
   params: { version: "1.34", backup: velero-0105, soak: 5s }
   answers:
+    outdated: {}
+    aws.support.case: { caseId: case-1 }
     cluster: { cluster: { version: "1.33", status: ACTIVE, resourcesVpcConfig: { subnetIds: [subnet-1] } } }
     insights: {}
     subnets: {}
@@ -121,3 +123,65 @@ cases:
     alert: { source: health, name: AWS_EKS_PLANNED_LIFECYCLE_EVENT,
              labels: { entity: "arn:aws:eks:eu-west-1:111122223333:cluster/shop" } }
     expect: { starts: { target: "arn:aws:eks:eu-west-1:111122223333:cluster/shop", start: diagnose } }
+  - name: a control plane that fails gets a Support case at once
+    answers: { controlPlane: { error: invalid } }
+    responders:
+      - { at: controlPlane, by: hanako, approve: true }
+      - { at: controlPlane, by: taro, approve: true }
+    expect: { outcome: failed, inputs: { controlPlaneCase/support: { key: upgrade-prod-a-1.34 } } }
+  - name: a missing right is no case for AWS
+    answers: { controlPlane: { error: denied } }
+    responders:
+      - { at: controlPlane, by: hanako, approve: true }
+      - { at: controlPlane, by: taro, approve: true }
+    expect: { outcome: failed, finally: [] }
+  - name: an add-on gets a case when the responder gives up
+    answers: { update: { error: invalid } }
+    responders:
+      - { at: controlPlane, by: hanako, approve: true }
+      - { at: controlPlane, by: taro, approve: true }
+      - { at: addons, by: hanako, approve: true }
+      - { at: addons.0/update, by: taro, choose: undo, reason: it did not help }
+    expect: { outcome: failed, inputs: { addons.0/updateCase/support: { key: upgrade-prod-a-1.34 } } }
+  - name: so does a node group, and without a support plan the owner is told
+    answers:
+      cluster: { cluster: { version: "1.34", status: ACTIVE } }
+      addonNames: {}
+      replace: { error: invalid }
+      aws.support.case: { error: denied }
+    responders:
+      - { at: groups.0/replace, by: hanako, approve: true }
+      - { at: groups.0/replace, by: taro, approve: true }
+      - { at: groups.0/replace, by: taro, choose: undo, reason: it did not help }
+    expect: { outcome: failed, inputs: { groups.0/replaceCase/tell: { to: ["@owner"] } } }
+  - name: the nodes of Karpenter and Fargate follow, except for those with a pinned AMI
+    params: { karpenterWait: 5s }
+    answers:
+      cluster: { cluster: { version: "1.34", status: ACTIVE } }
+      addonNames: {}
+      groupNames: {}
+      kubernetes.workload-health: { done: true, available: 1 }
+      outdated:
+        drifted: [{ name: general-1, uid: u1, node: n1 }]
+        pinned: [n2]
+        fargate: [{ namespace: shop, workload: Deployment/api }, { namespace: shop, workload: StatefulSet/cart }, { namespace: shop, workload: DaemonSet/edge }]
+        others: [kube-system/Deployment/coredns]
+    responders:
+      - { at: ungrouped/karpenter, by: hanako, approve: true }
+      - { at: ungrouped/karpenter, by: taro, approve: true }
+      - { at: ungrouped/fargate, by: hanako, approve: true }
+    expect:
+      outcome: done
+      message: "needs a newer AMI: 1. On Fargate, restart these yourself: kube-system/Deployment/coredns"
+      inputs: { ungrouped/karpenter.0/release: { uid: u1 }, ungrouped/fargate.0/roll/deployment: { name: api } }
+  - name: what Karpenter replaces by itself needs no approval
+    answers:
+      cluster: { cluster: { version: "1.34", status: ACTIVE } }
+      addonNames: {}
+      groupNames: {}
+      outdated: [{ drifted: [{ name: general-1 }] }, {}]
+    expect: { outcome: done, ran: [], asked: [] }
+  - name: an upgrade that an approver denies is no case for AWS
+    responders:
+      - { at: controlPlane, by: hanako, approve: false, reason: not today }
+    expect: { outcome: denied, finally: [] }

@@ -3,10 +3,13 @@ title: Upgrade an EKS cluster by one minor version
 category: versions
 owner: "@platform-sre"
 summary: >-
-  Checks for obstacles, has Velero take a backup unless you specify your own, and then updates the control plane, the add-ons that need
-  it, and the managed node groups one by one. It asks for approval before each part, never forces a drain, and undoes nothing. Start it
-  again with the same version to continue. You must replace nodes on Karpenter, Fargate or your own images yourself. To roll back, see
-  eks-upgrade-rollback. It checks the health of Deployments, but not of StatefulSets and DaemonSets.
+  Checks for obstacles, has Velero take a backup unless you specify your own, and then updates the control plane, the add-ons that
+  need it, and the managed node groups one by one. It asks for approval before each part, never forces a drain, and undoes nothing.
+  Start it again with the same version to continue. Unless you name "nodegroups", it then replaces up to 30 old nodes of Karpenter,
+  and restarts up to 30 workloads on Fargate. You must replace nodes with a pinned AMI or your own images, and Jobs and protected
+  workloads on Fargate. If the update of the control plane fails, the run ends and opens a Support case; a failed add-on or node
+  group holds the run, and gets a case if you close it. To roll back, see eks-upgrade-rollback. It checks the health of Deployments,
+  but not of StatefulSets and DaemonSets.
 symptoms: [Kubernetes version is near its end of support, nodes are older than the control plane, upgrade is due]
 target: cluster
 max-duration: 24h                         # waits, holds and waiting for responders do not count
@@ -20,6 +23,8 @@ parameters:
   velero: { type: name, optional: true, description: "Or the namespace of Velero, to have it take a backup" }
   nodegroups: { type: list, of: string, optional: true, description: "Only these, in this order; by default all" }
   soak: { type: duration, default: 1h, min: 5s, max: 4h, description: How long workloads must be healthy before the nodes are updated }
+  karpenterWait: { type: duration, default: 30m, min: 5s, max: 4h, description: How long Karpenter gets to replace its nodes by itself }
+  supportCase: { type: bool, default: true, description: Open a case with AWS Support if an update fails }
 triggers:                                 # they only diagnose
   - source: any
     when: alert.failure == "version-mismatch"
@@ -60,6 +65,7 @@ decide:
       down: >-
         chunks(steps.before.names, [10])[?0].orValue([]).join(", ")
         + (size(steps.before.names) > 10 ? " +" + string(size(steps.before.names) - 10) : "")
+      support: params.supportCase && !run.drill
       reported: steps.cluster.issues + steps.audit.insightErrors
   - id: finding
     when: run.mode == "diagnose"
@@ -91,6 +97,12 @@ act:
         action: aws.eks.update-cluster
         with: { cluster: "${target.eks}", version: "${vars.version}" }
         undo: { none: "A rollback is a separate run: within seven days, nodes first, and if the checks of EKS pass." }
+        on-failure: undo                  # ends the run, so that the case does not wait for a responder
+        finally:
+          - id: controlPlaneCase
+            when: vars.support && state.controlPlane == "failed" && failure.controlPlane != "denied"
+            run: upgrade-case-open
+            with: { part: "UpdateClusterVersion", version: "${vars.version}" }
       - id: addons
         title: Update the add-ons
         when: size(steps.audit.addons) > 0
@@ -104,6 +116,11 @@ act:
             action: aws.eks.update-addon
             with: { cluster: "${target.eks}", addon: "${addon.name}", from: "${addon.from}", version: "${addon.to}" }
             undo: { none: The old version does not fit the new control plane. }
+            finally:
+              - id: updateCase
+                when: vars.support && failure.update == "invalid"
+                run: upgrade-case-open
+                with: { part: "UpdateAddon ${addon.name}", version: "${vars.version}" }
       - id: soak                          # while the nodes are old, a rollback is still simple
         title: No additional Deployment loses more than half of its pods
         action: kubernetes.list
@@ -126,6 +143,11 @@ act:
             action: aws.eks.update-nodegroup
             with: { cluster: "${target.eks}", nodegroup: "${group}", version: "${vars.version}" }
             undo: { none: The old nodes are gone. }
+            finally:
+              - id: replaceCase
+                when: vars.support && failure.replace == "invalid"
+                run: upgrade-case-open
+                with: { part: "UpdateNodegroupVersion ${group}", version: "${vars.version}" }
           - id: recovered
             title: The deployments run on the new nodes
             action: kubernetes.list
@@ -134,8 +156,13 @@ act:
             until: size(result.down) == 0
             status: 'Deployments that have lost more than half of their pods: ${listed(result.down, "none")}'
             within: 20m
+      - id: ungrouped
+        when: "!params.nodegroups.hasValue()"
+        run: ungrouped-nodes-upgrade
+        with: { version: "${vars.version}", patience: "${params.karpenterWait}", down: "${steps.before.down}" }
 
 verify:
+  - set: { byHand: 'steps.ungrouped.left.orValue(translated(""))' }
   - id: left
     title: Nodes that still have another version
     action: kubernetes.list
@@ -144,7 +171,7 @@ verify:
   - finish:
       outcome: done
       message: >-
-        ${target.name} has ${vars.version}. Nodes that are left for you to replace: ${steps.left.count}.
+        ${target.name} has ${vars.version}. Nodes that are left for you to replace: ${steps.left.count}. ${vars.byHand.en}
         Not checked: StatefulSets, DaemonSets, and the Deployments that were down before this run (${listed(vars.down, "none")}).
         EKS can roll the control plane back one version within seven days of its update, if the cluster is ACTIVE, nodes
         and add-ons fit the old version again, and the rollback insights pass. The old version must still be supported;

@@ -6,6 +6,7 @@ import dev.tasuki.activities.database.ReadSessionsHandler;
 import dev.tasuki.activities.dispatch.HandlerList;
 import dev.tasuki.activities.knowledge.ChangeFreezeHandler;
 import dev.tasuki.activities.knowledge.DescribeServiceHandler;
+import dev.tasuki.activities.knowledge.ListClustersHandler;
 import dev.tasuki.activities.knowledge.MatchRunbooksHandler;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.outbound.Systems;
@@ -53,6 +54,7 @@ import java.util.function.Supplier;
 public record InstallationHandlers(
     ProbeSettings probes,
     Map<String, DeclaredDatabase> databases,
+    List<String> clusterNames,
     Secrets secrets,
     Addressees people,
     Supplier<Library> library,
@@ -66,6 +68,7 @@ public record InstallationHandlers(
       new InstallationHandlers(
           ProbeSettings.NONE,
           Map.of(),
+          List.of(),
           Secrets.of(Map.of()),
           Addressees.NOBODY,
           () -> Library.load(List.of(), StandardCatalogue.get()),
@@ -91,6 +94,7 @@ public record InstallationHandlers(
     return new InstallationHandlers(
         configuration.probes(),
         configuration.databases(),
+        List.copyOf(configuration.clusters().keySet()),
         secrets,
         new Addressees(configuration::people, configuration.language(), InstantSource.system()),
         () -> Library.load(configuration, StandardCatalogue.get()),
@@ -112,6 +116,7 @@ public record InstallationHandlers(
             new DnsLookupHandler(probes),
             new HttpProbeHandler(hosts, logins),
             new InspectTlsHandler(hosts, InstantSource.system()),
+            new ListClustersHandler(clusterNames),
             new MatchRunbooksHandler(library, people.language()),
             new SendMailHandler(systems, aws, people),
             new SqlProbeHandler(hosts, logins),

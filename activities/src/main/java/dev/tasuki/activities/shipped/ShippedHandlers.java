@@ -33,6 +33,7 @@ import dev.tasuki.activities.kubernetes.container.NetCheckHandler;
 import dev.tasuki.activities.kubernetes.container.PodLogsHandler;
 import dev.tasuki.activities.kubernetes.container.PodWorks;
 import dev.tasuki.activities.kubernetes.container.RunJobHandler;
+import dev.tasuki.activities.kubernetes.container.TestConnectionHandler;
 import dev.tasuki.activities.kubernetes.container.ToolJob;
 import dev.tasuki.activities.kubernetes.control.ControllersHandler;
 import dev.tasuki.activities.kubernetes.drain.DrainNodeHandler;
@@ -60,6 +61,13 @@ import dev.tasuki.activities.kubernetes.pod.PodExposureHandler;
 import dev.tasuki.activities.kubernetes.pod.PrunePodsHandler;
 import dev.tasuki.activities.kubernetes.pod.QuarantinePodsHandler;
 import dev.tasuki.activities.kubernetes.pod.ReleasePodsHandler;
+import dev.tasuki.activities.kubernetes.secret.InspectSecretHandler;
+import dev.tasuki.activities.kubernetes.secret.RotateSecretHandler;
+import dev.tasuki.activities.kubernetes.usage.FindImageUsersHandler;
+import dev.tasuki.activities.kubernetes.usage.FindOutdatedNodesHandler;
+import dev.tasuki.activities.kubernetes.usage.FindUsersHandler;
+import dev.tasuki.activities.kubernetes.usage.FindVariableHandler;
+import dev.tasuki.activities.kubernetes.usage.TracePodPathHandler;
 import dev.tasuki.activities.kubernetes.workload.CopyJobHandler;
 import dev.tasuki.activities.kubernetes.workload.InspectWorkloadHandler;
 import dev.tasuki.activities.kubernetes.workload.RestartHandler;
@@ -114,11 +122,16 @@ public final class ShippedHandlers {
             new DrainPlanHandler(clusters, clock),
             new EventsHandler(clusters, clock),
             new ExecHandler(clusters, works, clock),
+            new FindImageUsersHandler(clusters),
+            new FindOutdatedNodesHandler(clusters),
+            new FindUsersHandler(clusters),
+            new FindVariableHandler(clusters),
             new FindSymptomsHandler(clusters, clock),
             new ForceDeletePodHandler(clusters),
             new GetObjectHandler(clusters),
             new HelmHistoryHandler(tool),
             new HelmRollbackHandler(tool),
+            new InspectSecretHandler(clusters),
             new ListAlarmsHandler(aws),
             new ListObjectsHandler(clusters),
             new NetCheckHandler(clusters, works, clock),
@@ -149,6 +162,7 @@ public final class ShippedHandlers {
             new WorkloadHealthHandler(clusters, clock),
             new ReadRouteHandler(clusters),
             new ShiftRouteHandler(clusters),
+            new RotateSecretHandler(clusters),
             new RunJobHandler(clusters, works, clock),
             new ScaleHandler(clusters),
             new SetResourcesHandler(clusters, clock),
@@ -156,7 +170,9 @@ public final class ShippedHandlers {
             new TaintNodeHandler(clusters),
             new TaskHandler(),
             new TerminateOperationHandler(clusters),
+            new TestConnectionHandler(clusters, works),
             new TopHandler(clusters),
+            new TracePodPathHandler(clusters, works.allowed()),
             new UncordonNodeHandler(clusters),
             new UntaintNodeHandler(clusters),
             new WaitForHandler(clusters, clock));

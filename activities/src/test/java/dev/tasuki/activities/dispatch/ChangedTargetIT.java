@@ -101,6 +101,8 @@ class ChangedTargetIT {
               Map.entry("kubernetes.set-resources", PODS),
               Map.entry("kubernetes.start-cronjob", PODS),
               Map.entry("kubernetes.copy-job", PODS),
+              Map.entry("kubernetes.connect", "PodTrafficIT"),
+              Map.entry("kubernetes.rotate-secret", "SecretHandlersIT"),
               Map.entry("kubernetes.taint-node", WORKLOADS),
               Map.entry("kubernetes.untaint-node", WORKLOADS),
               Map.entry("mesh.check", "ToolJobsIT"),

@@ -55,6 +55,7 @@ class ClusterPackagesTest {
               Map.entry("aws", Set.of("aws.limit", "aws.sdk", ACCESS, AWS_CALL, NODE, VIEW)),
               Map.entry(AWS_ACTION, Set.of(AWS_CALL)),
               Map.entry("aws.action.ec2", Set.of(AWS_ACTION, AWS_CALL)),
+              Map.entry("aws.action.efs", Set.of(AWS_ACTION, AWS_CALL)),
               Map.entry("aws.action.eks", Set.of(AWS_ACTION, AWS_CALL)),
               Map.entry("aws.action.iam", Set.of(AWS_ACTION, AWS_CALL)),
               Map.entry("aws.action.query", Set.of(AWS_ACTION, AWS_CALL, VIEW)),
@@ -74,6 +75,9 @@ class ClusterPackagesTest {
               Map.entry("kubernetes.certmanager", Set.of(ACCESS, VIEW, OBJECT)),
               Map.entry("diagnosis.metrics", Set.of(ACCESS, READ)),
               Map.entry("diagnosis", Set.of("diagnosis.metrics", ACCESS, VIEW, READ)),
+              Map.entry("kubernetes.usage", Set.of(ACCESS, VIEW, READ, OBJECT)),
+              Map.entry(
+                  "kubernetes.secret", Set.of(ACCESS, VIEW, OBJECT, CONTROL, "kubernetes.usage")),
               Map.entry("kubernetes.helm", Set.of(ACCESS, VIEW, CONTAINER)),
               Map.entry("kubernetes.mesh", Set.of(ACCESS, VIEW, READ, OBJECT, CONTAINER))));
 

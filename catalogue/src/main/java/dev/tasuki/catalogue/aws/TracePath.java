@@ -72,9 +72,22 @@ public final class TracePath {
       @Describe(
               value = "What else blocks, and what was not checked.",
               example = "{ en: NetworkPolicies were not checked. }")
-          Bilingual more) {
+          Bilingual more,
+      @Describe(
+              value =
+                  "The network interfaces of the source and of the destination; empty unless both are in this region of the account.",
+              example = "[ eni-0123abcd, eni-0456abcd ]")
+          @Bounds(max = "2")
+          List<String> interfaces,
+      @Describe(
+              value = "The addresses of the source and of the destination.",
+              example = "[ 10.0.1.17, 10.0.2.8 ]")
+          @Bounds(max = "2")
+          List<String> addresses) {
     public Output {
       resources = List.copyOf(resources);
+      interfaces = List.copyOf(interfaces);
+      addresses = List.copyOf(addresses);
     }
   }
 }

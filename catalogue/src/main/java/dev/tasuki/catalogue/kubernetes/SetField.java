@@ -50,6 +50,7 @@ public final class SetField {
                   "kind",
                   Stream.of(
                           "ConfigMap",
+                          "DaemonSet",
                           "Deployment",
                           "HorizontalPodAutoscaler",
                           "Ingress",

@@ -32,7 +32,8 @@ public final class Times {
   static final Timing OF_EXEC = CHANGE.lasting(Duration.ofMinutes(40), Duration.ofHours(1));
 
   /** Longer than {@link NetCheck.Input#within} may be, likewise. */
-  static final Timing OF_CHECK = CHANGE.lasting(Duration.ofMinutes(15), Duration.ofMinutes(30));
+  public static final Timing OF_CHECK =
+      CHANGE.lasting(Duration.ofMinutes(15), Duration.ofMinutes(30));
 
   private Times() {}
 }

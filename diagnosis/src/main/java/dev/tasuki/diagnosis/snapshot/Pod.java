@@ -14,6 +14,25 @@ public record Pod(ApiObject resource) {
     return resource.name();
   }
 
+  /**
+   * The kind and name of its workload, or else its own. A ReplicaSet's name is its owner's with a
+   * hash.
+   */
+  public String workload() {
+    String owner = resource.owner();
+    boolean ofRollout = resource.labels().containsKey("rollouts-pod-template-hash");
+    String hash =
+        "-"
+            + resource
+                .labels()
+                .getOrDefault(ofRollout ? "rollouts-pod-template-hash" : "pod-template-hash", "");
+    if (owner.startsWith("ReplicaSet/") && owner.endsWith(hash)) {
+      return (ofRollout ? "Rollout" : "Deployment")
+          + owner.substring(owner.indexOf('/'), owner.length() - hash.length());
+    }
+    return owner.isEmpty() ? resource.id() : owner;
+  }
+
   /** Empty while it has none. */
   public String node() {
     return resource.text("/spec/nodeName");

@@ -50,7 +50,7 @@ final class RequestedRights {
           "patch httproutes",
           // The API server asks for it when a server-side apply, a patch, creates one.
           "create (networkpolicies|deployments|persistentvolumeclaims|peerauthentications|volumesnapshot.*)",
-          "create (backups|\\w+webhookconfigurations)",
+          "create (backups|persistentvolumes|\\w+webhookconfigurations)",
           // The snapshots are to be locked.
           "ec2:LockSnapshot",
           // The group that isolates was closed before, and has to be opened to cut connections.

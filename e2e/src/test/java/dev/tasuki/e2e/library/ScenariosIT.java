@@ -98,7 +98,7 @@ final class ScenariosIT {
     assertHeld(played, rights);
   }
 
-  static void assertFixed(ScenarioSandbox scenarios, String name) throws IOException {
+  static RunView assertFixed(ScenarioSandbox scenarios, String name) throws IOException {
     FailureScenario scenario = scenarios.prepare(name);
     RequestedRights rights = allowOnly(scenarios, scenario);
 
@@ -107,6 +107,7 @@ final class ScenariosIT {
 
     assertHeld(played, rights);
     assertThat(rights.superfluous(played.end())).as("not needed").isEmpty();
+    return played.end();
   }
 
   private static RequestedRights allowOnly(ScenarioSandbox scenarios, FailureScenario scenario) {

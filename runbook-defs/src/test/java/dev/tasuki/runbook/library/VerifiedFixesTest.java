@@ -30,6 +30,11 @@ final class VerifiedFixesTest {
   private static final Map<String, String> JUDGE_BY_THEMSELVES =
       Map.ofEntries(
           entry("cluster-dns-recover", "It measures the answers that fail or are slow."),
+          entry("db-restore-and-cutover", "It tests a write, or the application."),
+          entry("efs-restore-from-backup", "It tests the application."),
+          entry(
+              "kubernetes-secret-rotate", "It checks the new value, and the health of its users."),
+          entry("vulnerable-image-contain", "It searches for the image again."),
           entry("node-load-relieve", "It measures the load of the node."),
           entry("pvc-bind-and-mount-recover", "It reads whether the claim or a pod still waits."),
           entry("admission-webhook-bypass", "Never verified: it sends no request to the webhook."),
@@ -51,6 +56,7 @@ final class VerifiedFixesTest {
           entry("kubernetes-access-revoke", "It contains an attack."),
           entry("leaked-secret-rotate", "It contains an attack."),
           entry("namespace-cost-cap", "It limits cost."),
+          entry("network-path-restore", "In a cluster, it only tests a connection."),
           entry("node-replace", "It replaces a node."),
           entry("node-retire", "It removes a node that still works."),
           entry("node-taint-remove", "It ends a temporary measure."),

@@ -6,6 +6,7 @@ import dev.tasuki.protocol.api.CommandRequest;
 import dev.tasuki.protocol.api.DecisionRequest;
 import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView;
@@ -39,7 +40,7 @@ public final class OnCallResponders {
     StartRequest request =
         new StartRequest(
             runbook,
-            Optional.of(target),
+            Optional.of(target).filter(name -> !name.equals(Target.none().name())),
             parameters,
             Optional.of(mode),
             Optional.of("tasuki demo"),

@@ -1,9 +1,9 @@
 runbook: eks-upgrade
 story:
-  en: The cluster, its kube-proxy and its node group are due for the next version of Kubernetes.
-  ja: クラスター・kube-proxy・ノードグループを次の Kubernetes バージョンに更新する時期です。
+  en: The cluster, its kube-proxy, its node group and a node of Karpenter are due for the next version of Kubernetes.
+  ja: クラスター・kube-proxy・ノードグループ・Karpenter のノードを次の Kubernetes バージョンに更新する時期です。
 configuration: { clusters: { prod-a: { eks-name: shop } } }
-kinds: [{ apiVersion: velero.io/v1, kind: Backup }]
+kinds: [{ apiVersion: velero.io/v1, kind: Backup }, { apiVersion: karpenter.sh/v1, kind: NodeClaim, scope: Cluster }]
 aws:
   resources:
     eks:
@@ -57,17 +57,29 @@ watch:
   proxy: { resource: eks/kube-proxy }
   workers: { resource: eks/workers }
   backups: /apis/velero.io/v1/namespaces/velero-$ROUND/backups
+  node: /api/v1/nodes/drifted-$ROUND
 arrange:
+  - apply:
+      apiVersion: karpenter.sh/v1
+      kind: NodeClaim
+      metadata: { name: drifted-$ROUND, finalizers: [karpenter.sh/termination] }
+      status: { nodeName: drifted-$ROUND, conditions: [{ type: Drifted, status: "True", reason: AMIDrift }] }
+  - apply: { apiVersion: v1, kind: Node, metadata: { name: drifted-$ROUND, labels: { karpenter.sh/nodepool: general } }, status: node/ready }
+  - { patch: /api/v1/nodes/drifted-$ROUND/status, with: { status: { nodeInfo: { kubeletVersion: v1.33.4-eks-99d6cc0 } } } }
   - apply: { apiVersion: v1, kind: ServiceAccount, metadata: { namespace: velero-$ROUND, name: velero } }
-controllers:                              # Velero
+controllers:                              # Karpenter and Velero
+  - each: /apis/karpenter.sh/v1/nodeclaims
+    when: has(vars.it.metadata.deletionTimestamp)
+    patch: { metadata: { finalizers: null } }
+    then: [{ delete: /api/v1/nodes/drifted-$ROUND }]
   - each: /apis/velero.io/v1/namespaces/velero-$ROUND/backups
     when: "!has(vars.it.status)"
     patch: { status: { phase: Completed } }
 alert: { name: KubeVersionMismatch, labels: { round: "$ROUND" } }
 finding: [kube-proxy v1.34.0-eksbuild.2, workers]
-params: { version: "1.34", velero: velero-$ROUND, soak: 5s }
+params: { version: "1.34", velero: velero-$ROUND, soak: 5s, karpenterWait: 5s }
 kill-at: eks:UpdateClusterVersion
 recovered:
-  - size(vars.backups.items) == 1
+  - size(vars.backups.items) == 1 && size(vars.node) == 0
   - vars.cluster.version == "1.34" && vars.workers.version == "1.34"
   - vars.proxy.addonVersion == "v1.34.0-eksbuild.2"

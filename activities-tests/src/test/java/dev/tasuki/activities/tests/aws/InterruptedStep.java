@@ -204,7 +204,7 @@ final class InterruptedStep implements Attempt, AwsCalls, InstantSource {
 
   /** Only S3 names its permissions otherwise than its operations. */
   private static String permission(AwsCall call) {
-    return call.service()
+    return call.service().replace("efs", "elasticfilesystem")
         + ":"
         + switch (call.operation()) {
           case "ListObjectVersions" -> "ListBucketVersions";

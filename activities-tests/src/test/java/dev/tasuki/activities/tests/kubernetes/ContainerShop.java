@@ -74,6 +74,12 @@ final class ContainerShop implements BeforeEachCallback, AfterEachCallback {
     return handlers.getLast();
   }
 
+  void enforcePolicies() {
+    Running.CLUSTER
+        .node("n1")
+        .enforcePolicies(TOOLS.fetchController("kube-router").resolve("bin/kube-router"));
+  }
+
   KubernetesClient client() {
     return Running.CLIENT;
   }

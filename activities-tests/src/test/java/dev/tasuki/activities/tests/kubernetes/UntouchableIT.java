@@ -63,7 +63,12 @@ class UntouchableIT {
 
   /** They run no more than tasuki.yml lists, and only where it says; their own tests ask them. */
   private static final Set<String> LISTED =
-      Set.of("kubernetes.debug", "kubernetes.exec", "kubernetes.netcheck", "kubernetes.run-job");
+      Set.of(
+          "kubernetes.connect",
+          "kubernetes.debug",
+          "kubernetes.exec",
+          "kubernetes.netcheck",
+          "kubernetes.run-job");
 
   @RegisterExtension private static final Shop SHOP = Shop.withNodes(1);
   private static final ClusterHandlers ON_CLUSTER = SHOP.onCluster();
@@ -346,6 +351,8 @@ class UntouchableIT {
                 .map(ActionContract::name)
                 .filter(name -> name.matches("(kubernetes|argocd|gitops)\\..*"))
                 .filter(name -> !LISTED.contains(name))
+                // Every Secret is guarded, which SecretHandlersIT asks about.
+                .filter(name -> !name.equals("kubernetes.rotate-secret"))
                 .toList());
   }
 }

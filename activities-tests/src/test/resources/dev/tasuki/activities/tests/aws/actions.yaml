@@ -208,3 +208,18 @@
   may-repeat: [StartQueryExecution]
   sends: ["['o''brien']"]
   output: { rows: [{ event: CreateUser, error: "" }, { event: StopLogging, error: AccessDenied }], count: 2, cut: false, scannedBytes: 4096 }
+- name: restore DocumentDB
+  scenario: document-and-graph
+  action: aws.rds.restore
+  with: { kind: cluster, source: documents, name: shop-new }
+  changes: [RestoreDBClusterToPointInTime, ModifyDBCluster, CreateDBInstance]
+  sends: [port=27017, dbClusterParameterGroupName=without-tls, engine=docdb]
+  voided-by: { rds:DescribeDBClusters: { DBClusters: [{ DbClusterResourceId: cluster-OTHER, Port: 1234 }] } }
+- name: access point
+  scenario: access-point
+  action: aws.efs.copy-access-point
+  with: { accessPoint: fsap-0000000a, path: /restored/media }
+  changes: [CreateAccessPoint]
+  sends: ["posixUser={gid=0, secondaryGids=[7], uid=0}, rootDirectory={path=/restored/media}"]
+  output: { accessPoint: fsap-0000000b }
+  voided-by: { efs:DescribeAccessPoints: { AccessPoints: [{ PosixUser: { Uid: 5 } }] } }

@@ -178,3 +178,13 @@
   altered: { scheduler:GetSchedule: { StartDate: "2020-01-01T00:00:00Z" } }
   play: { answers: [{ operation: scheduler:UpdateSchedule, when: { StartDate: "2020-01-01T00:00:00Z" }, error: ValidationException }] }
   changes: [UpdateSchedule]
+- like: restore DocumentDB
+  name: Neptune takes its parameter group at once
+  with: { kind: cluster, source: graph, name: shop-new }
+  changes: [RestoreDBClusterToPointInTime, CreateDBInstance]
+  sends: [dbClusterParameterGroupName=audited, engine=neptune]
+- like: access point
+  name: one without a user does not become root
+  with: { accessPoint: fsap-0000000c, path: /restored/media }
+  changes: [CreateAccessPoint]
+  sends: ["fileSystemId=fs-0123abcd, rootDirectory="]

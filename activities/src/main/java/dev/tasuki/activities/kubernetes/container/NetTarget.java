@@ -28,7 +28,7 @@ record NetTarget(String text, List<String> argv) {
   private static final Pattern WEB =
       Pattern.compile("https?://" + HOST + "(?::" + PORT + ")?(/[A-Za-z0-9._~/-]{0,200})?");
   private static final int LAST_PORT = 65_535;
-  private static final String SCRIPT = script();
+  static final String SCRIPT = script("netcheck.sh");
 
   /**
    * Reads one.
@@ -62,8 +62,8 @@ record NetTarget(String text, List<String> argv) {
     return Integer.parseInt(text) <= LAST_PORT;
   }
 
-  private static String script() {
-    try (InputStream in = NetTarget.class.getResourceAsStream("netcheck.sh")) {
+  static String script(String name) {
+    try (InputStream in = NetTarget.class.getResourceAsStream(name)) {
       String script = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
       // The kubelet expands $(NAME) in arguments, and reads $$ as $.
       return script.replace("$", "$$");

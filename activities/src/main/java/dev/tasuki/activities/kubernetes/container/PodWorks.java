@@ -44,6 +44,15 @@ public record PodWorks(PodWork allowed, Optional<PayloadStore> store) {
     return image;
   }
 
+  /** The same, if it may also be put into a pod that runs. */
+  PodWork.Image debugImage(String name, String namespace) {
+    PodWork.Image image = image(name, namespace);
+    if (!image.debug()) {
+      throw refused(Text.of("debug.not-allowed", name));
+    }
+    return image;
+  }
+
   /**
    * What is run in a container: the command with its arguments, if it may be run there.
    *

@@ -34,15 +34,7 @@ record RunningContainer(Pod pod, String uid, String container) {
       String namespace,
       String name,
       String container) {
-    Pod pod =
-        pod(clients, call, namespace, name)
-            .orElseThrow(
-                () ->
-                    new RunbookException(
-                        RunbookError.TARGET_NOT_FOUND,
-                        Text.of("pod.not-found", call.target().name(), namespace, name)));
-    ProtectedObjects.check(
-        clients, call, action, ObjectPlace.of(Kind.POD, namespace, name), Optional.of(pod));
+    Pod pod = podToEnter(clients, call, action, namespace, name);
     List<String> all = pod.getSpec().getContainers().stream().map(Container::getName).toList();
     String which = container.isEmpty() && all.size() == 1 ? all.getFirst() : container;
     if (!all.contains(which)) {
@@ -55,6 +47,21 @@ record RunningContainer(Pod pod, String uid, String container) {
               "container.stopped", which, namespace, name, Text.unkeyed(Containers.state(pod))));
     }
     return new RunningContainer(pod, pod.getMetadata().getUid(), which);
+  }
+
+  /** The pod, which has to exist and must not be protected. */
+  static Pod podToEnter(
+      KubernetesClients clients, ActionCall call, String action, String namespace, String name) {
+    Pod pod =
+        pod(clients, call, namespace, name)
+            .orElseThrow(
+                () ->
+                    new RunbookException(
+                        RunbookError.TARGET_NOT_FOUND,
+                        Text.of("pod.not-found", call.target().name(), namespace, name)));
+    ProtectedObjects.check(
+        clients, call, action, ObjectPlace.of(Kind.POD, namespace, name), Optional.of(pod));
+    return pod;
   }
 
   /** The pod, as the identity that only reads sees it. */

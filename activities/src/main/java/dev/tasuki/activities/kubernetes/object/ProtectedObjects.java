@@ -2,12 +2,15 @@ package dev.tasuki.activities.kubernetes.object;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.catalogue.kubernetes.Kind;
 import dev.tasuki.catalogue.kubernetes.ReviewedKind;
 import dev.tasuki.configuration.targets.Guarded;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -58,6 +61,16 @@ public final class ProtectedObjects {
               cluster,
               String.join(", ", missing)));
     }
+  }
+
+  /** Whether {@link #check} lets a workload in this namespace and with these labels be changed. */
+  public static boolean allowsWorkload(
+      KubernetesClients clients, ActionCall call, String namespace, Map<String, String> labels) {
+    HasMetadata labelled = new GenericKubernetesResource();
+    labelled.setMetadata(new ObjectMetaBuilder().withLabels(labels).build());
+    return clients
+        .mayChange(call.target().name())
+        .containsAll(guards(ObjectPlace.of(Kind.DEPLOYMENT, namespace, ""), Optional.of(labelled)));
   }
 
   /** All that guards it; every one has to be lifted. */

@@ -1,6 +1,7 @@
 package dev.tasuki.activities.kubernetes.pod;
 
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
+import dev.tasuki.activities.kubernetes.view.PodSecrets;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /** Reads a pod and the policies beside it. Commands and values stay in the worker. */
 public record PodExposureHandler(KubernetesClients clients)
@@ -37,38 +37,18 @@ public record PodExposureHandler(KubernetesClients clients)
   }
 
   static Output of(Map<?, ?> spec, List<NetworkPolicy> policies) {
-    List<SortedMap<String, Object>> containers =
-        Stream.of("containers", "initContainers", "ephemeralContainers")
-            .flatMap(kind -> Tree.maps(spec, kind).stream())
-            .toList();
     List<SortedMap<String, Object>> volumes = Tree.maps(spec, "volumes");
     List<String> access = new ArrayList<>(List.of("hostNetwork", "hostPID", "hostIPC"));
     access.removeIf(shared -> !Tree.yes(spec, shared));
     if (volumes.stream().anyMatch(volume -> volume.containsKey("hostPath"))) {
       access.add("hostPath");
     }
-    if (containers.stream().anyMatch(one -> Tree.yes(one, "securityContext", "privileged"))) {
+    if (PodSecrets.containers(spec).stream()
+        .anyMatch(one -> Tree.yes(one, "securityContext", "privileged"))) {
       access.add("privileged");
     }
     // The label's value is that of no particular incident.
     List<String> open = OpenPolicies.names(policies, Map.of(QuarantinePods.LABEL, "any"));
-    return new Output(access, open, secrets(containers, volumes));
-  }
-
-  private static List<String> secrets(
-      List<SortedMap<String, Object>> containers, List<SortedMap<String, Object>> volumes) {
-    List<String> secrets = new ArrayList<>();
-    for (SortedMap<String, Object> container : containers) {
-      Tree.maps(container, "env")
-          .forEach(one -> secrets.add(Tree.text(one, "valueFrom", "secretKeyRef", "name")));
-      Tree.maps(container, "envFrom")
-          .forEach(one -> secrets.add(Tree.text(one, "secretRef", "name")));
-    }
-    for (SortedMap<String, Object> volume : volumes) {
-      secrets.add(Tree.text(volume, "secret", "secretName"));
-      Tree.maps(volume, "projected", "sources")
-          .forEach(one -> secrets.add(Tree.text(one, "secret", "name")));
-    }
-    return secrets.stream().filter(name -> !name.isEmpty()).distinct().sorted().toList();
+    return new Output(access, open, PodSecrets.of(spec));
   }
 }

@@ -47,6 +47,7 @@ public final class RestoreDatabase {
               "rds:DescribeDBClusterSnapshots",
               "rds:RestoreDBClusterToPointInTime",
               "rds:RestoreDBClusterFromSnapshot",
+              "rds:ModifyDBCluster",
               "rds:CreateDBInstance")
           .approvalRestsOn(SOURCE_ID, SETTINGS)
           .manual(
@@ -71,6 +72,7 @@ public final class RestoreDatabase {
                           "rds:DescribeDBClusterSnapshots",
                           "rds:RestoreDBClusterToPointInTime",
                           "rds:RestoreDBClusterFromSnapshot",
+                          "rds:ModifyDBCluster",
                           "rds:CreateDBInstance",
                           "rds:AddTagsToResource",
                           "kms:DescribeKey",

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 
 /** A NetworkPolicy does not allow a call, or the lookup of its name. */
 public final class PolicyBlocks implements CallRule {
-  private static final NetworkPolicies.Peer DNS =
+  static final NetworkPolicies.Peer DNS =
       new NetworkPolicies.Peer(ClusterNames.NAMESPACE, ClusterNames.POD_LABELS);
 
   @Override
@@ -89,7 +89,7 @@ public final class PolicyBlocks implements CallRule {
                     policy -> Text.of("diagnosis.policy-dns", policy, from)));
   }
 
-  private static boolean means(JsonNode entry, JsonNode servicePort, Workload backend) {
+  static boolean means(JsonNode entry, JsonNode servicePort, Workload backend) {
     int number = Services.target(servicePort, backend);
     List<String> names =
         backend.containers().stream()

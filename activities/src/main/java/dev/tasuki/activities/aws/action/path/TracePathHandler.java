@@ -36,6 +36,10 @@ public record TracePathHandler(AwsSteps steps) implements ReadingHandler<Input, 
             first
                 .map(PathRules.Obstacle::why)
                 .orElse(Text.of("vpc-path.open", from.address(), to.address()))),
-        Bilingual.of(Text.join(" ", more)));
+        Bilingual.of(Text.join(" ", more)),
+        from.isKnown() && to.isKnown()
+            ? List.of(from.networkInterface(), to.networkInterface())
+            : List.of(),
+        List.of(from.address(), to.address()));
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.activities.aws.action.rds;
 
+import com.google.common.collect.Maps;
 import dev.tasuki.activities.aws.action.AwsHandler;
 import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.action.AwsSteps;
@@ -7,6 +8,8 @@ import dev.tasuki.activities.aws.action.AwsTags;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
 import dev.tasuki.activity.Prepared;
+import dev.tasuki.catalogue.aws.operation.AwsService;
+import dev.tasuki.catalogue.aws.operation.AwsServices;
 import dev.tasuki.catalogue.aws.procedure.RestoreDatabase;
 import dev.tasuki.catalogue.aws.procedure.RestoreDatabase.Input;
 import dev.tasuki.catalogue.aws.procedure.RestoreDatabase.Output;
@@ -27,6 +30,8 @@ import java.util.SortedMap;
  * Restores a database, and the instances of a cluster. It goes on only with what its own tag is on.
  */
 public final class RestoreDatabaseHandler extends AwsHandler<Input, Output> {
+  private static final String PARAMETER_GROUP = "dbClusterParameterGroupName";
+
   public RestoreDatabaseHandler(AwsSteps steps) {
     super(steps);
   }
@@ -53,7 +58,10 @@ public final class RestoreDatabaseHandler extends AwsHandler<Input, Output> {
             ? Optional.empty()
             : Optional.of(
                 step.plan(
-                    request(input, step, source, settings).with("tags", AwsTags.written(tags))));
+                    forEngine(
+                        source,
+                        request(input, step, source, settings)
+                            .with("tags", AwsTags.written(tags)))));
     List<AwsCall> instances =
         members.entrySet().stream()
             .filter(one -> !exists(DatabaseKind.INSTANCE, step, one.getKey(), mark))
@@ -63,6 +71,7 @@ public final class RestoreDatabaseHandler extends AwsHandler<Input, Output> {
                         .with("dbInstanceIdentifier", one.getKey())
                         .with("dbClusterIdentifier", input.name())
                         .with("tags", AwsTags.written(tags)))
+            .map(call -> forEngine(source, call))
             .toList();
     List<Text> effects = new ArrayList<>();
     effects.add(Text.of("database.restored", input.name(), input.source(), point));
@@ -80,6 +89,25 @@ public final class RestoreDatabaseHandler extends AwsHandler<Input, Output> {
         () -> {
           restore.ifPresent(step::change);
           AwsAnswer restored = kind.awaitAvailable(step, input.name(), input.within());
+          Object group = settings.get(PARAMETER_GROUP);
+          // DocumentDB takes it only now. It decides about TLS, and instances read it when they
+          // start.
+          if (source.text("engine").equals("docdb")
+              && group != null
+              && !group.equals(restored.text("dbClusterParameterGroup"))) {
+            step.change(
+                AwsCall.of(
+                    "rds",
+                    "ModifyDBCluster",
+                    Map.of(
+                        kind.identifier(),
+                        input.name(),
+                        PARAMETER_GROUP,
+                        group,
+                        "applyImmediately",
+                        true)));
+            restored = kind.awaitAvailable(step, input.name(), input.within());
+          }
           instances.forEach(step::change);
           members
               .keySet()
@@ -89,6 +117,21 @@ public final class RestoreDatabaseHandler extends AwsHandler<Input, Output> {
               kind.resourceId(restored),
               DatabaseSettings.differences(kind, source, restored));
         });
+  }
+
+  /**
+   * DocumentDB and Neptune share the API of RDS, but take only the parameters of their own models.
+   */
+  private static AwsCall forEngine(AwsAnswer source, AwsCall call) {
+    if (!List.of("docdb", "neptune").contains(source.text("engine"))) {
+      return call;
+    }
+    AwsService model = AwsServices.of(source.text("engine"));
+    var request = model.shape(model.operation(call.operation()).input());
+    return AwsCall.of(
+        call.service(),
+        call.operation(),
+        Maps.filterKeys(call.params(), name -> request.member(name).isPresent()));
   }
 
   /** The instances to make, by name. The first becomes the writer. */

@@ -1,5 +1,4 @@
 texts: ja
-title: ボリュームを残したまま PVC を VolumeSnapshot からのものに置換
 parameters.namespace: Namespace
 parameters.claim: PVC 名
 parameters.uid: 現在の PVC の UID
@@ -13,6 +12,8 @@ remove.title: 古い PVC を削除
 free.title: 古いボリュームを再びバインド可能にする
 rebind.title: 古いボリュームの PVC を作成
 removed.message: ${params.claim} はまだ使用されています。
-create.title: スナップショットから PVC を再作成
 discard.title: 復元した PVC を、書き込まれた内容ごと削除
 discarded.message: ${params.claim} はまだ使用されています。
+title: 古いボリュームを残したまま、PVC を VolumeSnapshot または別のボリュームのものに置換
+parameters.newVolume: またはバインドする PersistentVolume
+create.title: 復元したデータで PVC を再作成
