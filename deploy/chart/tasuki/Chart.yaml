@@ -2,7 +2,7 @@ apiVersion: v2
 name: tasuki
 description: Runbooks as Temporal workflows, with a worker for each pool and the starter that users, alerts and Slack reach.
 type: application
-version: 0.1.0
-appVersion: 0.1.0-SNAPSHOT
+version: 0.4.0
+appVersion: 0.4.0
 kubeVersion: ">=1.30.0-0"
 keywords: [runbooks, temporal, incident-response]
