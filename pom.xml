@@ -10,6 +10,12 @@
   <description>A durable runbook engine: every runbook is a Temporal workflow.</description>
 
   <!-- In the order of the arrows: nothing imports upwards (docs/develop/architecture.md). -->
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+    </license>
+  </licenses>
+
   <modules>
     <module>texts</module>
     <module>values</module>

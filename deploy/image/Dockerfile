@@ -8,7 +8,7 @@ ARG TOOLS=${BASE}
 
 FROM ${TOOLS} AS release
 WORKDIR /opt/tasuki
-COPY LICENSE ./
+COPY LICENSE THIRD-PARTY-NOTICES.tx[t] ./
 COPY lib lib
 # What "java @worker" reads, and likewise of the others: where there is no shell, nothing else can put a class path together.
 RUN set -eu; \
@@ -22,6 +22,7 @@ RUN set -eu; \
     arguments cli "-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dtasuki.command=tasuki dev.tasuki.cli.Tasuki" >tasuki
 
 FROM ${BASE}
+LABEL org.opencontainers.image.title=tasuki org.opencontainers.image.version=0.4.0 org.opencontainers.image.licenses=Apache-2.0
 COPY --from=release /opt/tasuki /opt/tasuki
 WORKDIR /opt/tasuki
 # Whoever runs it may write to /tmp and to "evidence" of tasuki.yml; nothing else has to be writable.

@@ -47,6 +47,15 @@
 
   <fileSets>
     <fileSet>
+      <!-- tools/release/build writes it. -->
+      <directory>target</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>THIRD-PARTY-NOTICES.txt</include>
+      </includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
       <directory>src/main/archive</directory>
       <outputDirectory>.</outputDirectory>
       <excludes>

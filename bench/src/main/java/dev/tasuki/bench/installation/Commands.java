@@ -1,6 +1,7 @@
 package dev.tasuki.bench.installation;
 
 import dev.tasuki.bench.Measurements;
+import dev.tasuki.configuration.installation.Release;
 import dev.tasuki.sandbox.DemoPerson;
 import dev.tasuki.sandbox.Sandbox;
 import dev.tasuki.sandbox.tools.ToolsCache;
@@ -66,7 +67,7 @@ public final class Commands {
 
   private static String classPath(Path home) throws IOException {
     Path target = home.resolve("cli/target");
-    return target.resolve("cli-0.1.0-SNAPSHOT.jar")
+    return target.resolve("cli-" + Release.VERSION + ".jar")
         + ":"
         + Files.readString(target.resolve("dependencies.classpath"));
   }

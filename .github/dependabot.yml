@@ -1,0 +1,15 @@
+# The Go modules under tools pin the programs that tests run against, and are upgraded by hand.
+version: 2
+updates:
+  - package-ecosystem: maven
+    directories: [/, /tools/lint]
+    schedule: { interval: weekly }
+    groups:
+      aws: { patterns: ["software.amazon.awssdk:*"] }   # the models must then be generated again
+      others: { update-types: [minor, patch] }
+  - package-ecosystem: pip
+    directories: [/tools, /tools/mcp, /tools/aws-models, /bench/diagnose]
+    schedule: { interval: monthly }
+  - package-ecosystem: github-actions
+    directories: [/, /.github/actions/tools]
+    schedule: { interval: monthly }
