@@ -45,7 +45,8 @@ def main(bom: Path, classpath: Path) -> int:
     entries: list[str] = []
     problems: list[str] = []
     texts: dict[str, set[str]] = defaultdict(set)
-    for jar in sorted(map(Path, classpath.read_text(encoding="utf-8").strip().split(":")), key=lambda path: path.name):
+    jars = [Path(entry) for entry in classpath.read_text(encoding="utf-8").strip().split(":") if entry.endswith(".jar")]
+    for jar in sorted(jars, key=lambda path: path.name):
         library = libraries.get(jar.name)
         if library is None:
             problems.append(f"{jar.name} is not in the bill of materials")
