@@ -3,34 +3,26 @@ package dev.tasuki.configuration.outbound;
 import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.IOException;
 import java.net.Authenticator;
-import java.net.CookieHandler;
-import java.net.ProxySelector;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.PushPromiseHandler;
 import java.net.http.WebSocket;
-import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the proxy its login with each request. The JDK sends that header to the proxy only, never
  * to the server. An {@link Authenticator} would also turn a server's own 401 into an exception.
  */
-final class ProxiedClient extends HttpClient {
+final class ProxiedClient extends ForwardingClient {
   private static final String LOGIN = "Proxy-Authorization";
 
-  private final HttpClient client;
   private final Outbound outbound;
 
   ProxiedClient(HttpClient client, Outbound outbound) {
-    this.client = client;
+    super(client);
     this.outbound = outbound;
   }
 
@@ -76,75 +68,5 @@ final class ProxiedClient extends HttpClient {
   public WebSocket.Builder newWebSocketBuilder() {
     WebSocket.Builder builder = client.newWebSocketBuilder();
     return outbound.proxyAuthorization().map(login -> builder.header(LOGIN, login)).orElse(builder);
-  }
-
-  @Override
-  public Optional<CookieHandler> cookieHandler() {
-    return client.cookieHandler();
-  }
-
-  @Override
-  public Optional<Duration> connectTimeout() {
-    return client.connectTimeout();
-  }
-
-  @Override
-  public Redirect followRedirects() {
-    return client.followRedirects();
-  }
-
-  @Override
-  public Optional<ProxySelector> proxy() {
-    return client.proxy();
-  }
-
-  @Override
-  public SSLContext sslContext() {
-    return client.sslContext();
-  }
-
-  @Override
-  public SSLParameters sslParameters() {
-    return client.sslParameters();
-  }
-
-  @Override
-  public Optional<Authenticator> authenticator() {
-    return client.authenticator();
-  }
-
-  @Override
-  public Version version() {
-    return client.version();
-  }
-
-  @Override
-  public Optional<Executor> executor() {
-    return client.executor();
-  }
-
-  @Override
-  public boolean isTerminated() {
-    return client.isTerminated();
-  }
-
-  @Override
-  public void shutdown() {
-    client.shutdown();
-  }
-
-  @Override
-  public void shutdownNow() {
-    client.shutdownNow();
-  }
-
-  @Override
-  public void close() {
-    client.close();
-  }
-
-  @Override
-  public boolean awaitTermination(Duration limit) throws InterruptedException {
-    return client.awaitTermination(limit);
   }
 }

@@ -2,8 +2,8 @@ package dev.tasuki.diagnosis.path;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.catalogue.kubernetes.diagnosis.Diagnose;
+import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
-import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -104,7 +104,7 @@ public record DiagnosisSubject(
 
   private static boolean covers(ApiObject budget, Workload workload) {
     JsonNode selector = budget.at("/spec/selector");
-    return selector.isObject() && ApiSelectors.fits(selector, workload.podLabels());
+    return selector.isObject() && LabelSelectors.fits(selector, workload.podLabels());
   }
 
   /**

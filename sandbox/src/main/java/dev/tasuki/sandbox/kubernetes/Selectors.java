@@ -1,10 +1,13 @@
 package dev.tasuki.sandbox.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Label and field selectors, of queries and of objects. */
 final class Selectors {
@@ -26,27 +29,12 @@ final class Selectors {
 
   /** Whether an object fits a {@code LabelSelector} of another object. */
   static boolean matches(JsonNode selector, JsonNode object) {
-    JsonNode labels = object.at("/metadata/labels");
-    boolean equal =
-        selector.path("matchLabels").properties().stream()
-            .allMatch(wanted -> labels.path(wanted.getKey()).equals(wanted.getValue()));
-    return equal
-        && selector
-            .path("matchExpressions")
-            .valueStream()
-            .allMatch(expression -> expression(expression, labels));
-  }
-
-  private static boolean expression(JsonNode expression, JsonNode labels) {
-    JsonNode label = labels.path(expression.path("key").asText());
-    boolean among = expression.path("values").valueStream().anyMatch(label::equals);
-    return switch (expression.path("operator").asText()) {
-      case "In" -> among;
-      case "NotIn" -> !among;
-      case "Exists" -> !label.isMissingNode();
-      case "DoesNotExist" -> label.isMissingNode();
-      default -> false;
-    };
+    return LabelSelectors.fits(
+        selector,
+        object
+            .at("/metadata/labels")
+            .propertyStream()
+            .collect(Collectors.toMap(Map.Entry::getKey, label -> label.getValue().asText())));
   }
 
   private static List<String> terms(String selector) {

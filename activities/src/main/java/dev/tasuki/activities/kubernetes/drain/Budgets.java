@@ -1,8 +1,9 @@
 package dev.tasuki.activities.kubernetes.drain;
 
 import dev.tasuki.activities.kubernetes.read.Listing;
-import dev.tasuki.activities.kubernetes.view.LabelSelectors;
 import dev.tasuki.activities.kubernetes.view.PodFields;
+import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
+import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -58,6 +59,6 @@ final class Budgets {
     }
     Map<String, String> labels =
         pod.getMetadata().getLabels() == null ? Map.of() : pod.getMetadata().getLabels();
-    return LabelSelectors.fits(selector, labels);
+    return LabelSelectors.fits(Json.mapper().valueToTree(selector), labels);
   }
 }

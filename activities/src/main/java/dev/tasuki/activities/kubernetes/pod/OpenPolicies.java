@@ -2,7 +2,8 @@ package dev.tasuki.activities.kubernetes.pod;
 
 import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.AnswerLimits;
-import dev.tasuki.activities.kubernetes.view.LabelSelectors;
+import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
+import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicySpec;
@@ -63,7 +64,10 @@ final class OpenPolicies {
   static List<String> names(List<NetworkPolicy> policies, Map<String, String> labels) {
     return policies.stream()
         .filter(policy -> policy.getSpec() != null && allows(policy.getSpec()))
-        .filter(policy -> LabelSelectors.fits(policy.getSpec().getPodSelector(), labels))
+        .filter(
+            policy ->
+                LabelSelectors.fits(
+                    Json.mapper().valueToTree(policy.getSpec().getPodSelector()), labels))
         .map(policy -> policy.getMetadata().getName())
         .sorted()
         .toList();

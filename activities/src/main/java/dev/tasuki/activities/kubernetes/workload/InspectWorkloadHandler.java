@@ -3,16 +3,17 @@ package dev.tasuki.activities.kubernetes.workload;
 import dev.tasuki.activities.kubernetes.access.KubernetesClients;
 import dev.tasuki.activities.kubernetes.read.Listing;
 import dev.tasuki.activities.kubernetes.view.FlatFields;
-import dev.tasuki.activities.kubernetes.view.LabelSelectors;
 import dev.tasuki.activities.kubernetes.view.ManagingTools;
 import dev.tasuki.activities.kubernetes.view.PodFields;
 import dev.tasuki.activities.kubernetes.view.Tree;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.activity.ReadingHandler;
+import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Blocking;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Input;
 import dev.tasuki.catalogue.kubernetes.workload.InspectWorkload.Output;
 import dev.tasuki.diagnosis.change.Revision;
+import dev.tasuki.values.json.Json;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -105,7 +106,10 @@ public record InspectWorkloadHandler(KubernetesClients clients, InstantSource cl
             MOST)
         .stream()
         .filter(budget -> budget.getStatus() != null && budget.getSpec().getSelector() != null)
-        .filter(budget -> LabelSelectors.fits(budget.getSpec().getSelector(), labels))
+        .filter(
+            budget ->
+                LabelSelectors.fits(
+                    Json.mapper().valueToTree(budget.getSpec().getSelector()), labels))
         .mapToLong(budget -> FlatFields.number(budget.getStatus().getDesiredHealthy()))
         .map(healthy -> Math.max(1, healthy)) // A budget for drains does not ask for an outage.
         .max()

@@ -1,10 +1,10 @@
 package dev.tasuki.diagnosis.rule.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
 import dev.tasuki.diagnosis.change.Writes;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
-import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Workload;
 import java.util.Comparator;
@@ -40,7 +40,7 @@ record NetworkPolicies(Cluster cluster) {
             .filter(
                 policy ->
                     ApiFields.texts(policy.at("/spec/policyTypes")).contains(direction)
-                        && ApiSelectors.fits(policy.at("/spec/podSelector"), own.labels()))
+                        && LabelSelectors.fits(policy.at("/spec/podSelector"), own.labels()))
             .sorted(Comparator.comparing(Writes::written).reversed())
             .toList();
     boolean allowed =
@@ -78,9 +78,9 @@ record NetworkPolicies(Cluster cluster) {
             .orElse(Map.of("kubernetes.io/metadata.name", other.namespace()));
     boolean namespace =
         peer.has("namespaceSelector")
-            ? ApiSelectors.fits(peer.path("namespaceSelector"), labels)
+            ? LabelSelectors.fits(peer.path("namespaceSelector"), labels)
             : home.equals(other.namespace());
     return peer.has("ipBlock")
-        || (namespace && ApiSelectors.fits(peer.path("podSelector"), other.labels()));
+        || (namespace && LabelSelectors.fits(peer.path("podSelector"), other.labels()));
   }
 }

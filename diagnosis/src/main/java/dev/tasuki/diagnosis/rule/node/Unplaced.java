@@ -1,6 +1,7 @@
 package dev.tasuki.diagnosis.rule.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
 import dev.tasuki.diagnosis.change.TemplateFields;
 import dev.tasuki.diagnosis.change.WorkloadRelease;
 import dev.tasuki.diagnosis.rule.Failure;
@@ -176,7 +177,8 @@ public record Unplaced(Failure failure, String message) {
                 .stream()
                 .anyMatch(
                     term ->
-                        ApiSelectors.fits(term.path("labelSelector"), other.resource().labels())));
+                        LabelSelectors.fits(
+                            term.path("labelSelector"), other.resource().labels())));
   }
 
   private List<String> requestedResources() {

@@ -1,8 +1,8 @@
 package dev.tasuki.diagnosis.rule.node;
 
+import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
 import dev.tasuki.diagnosis.snapshot.ApiFields;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
-import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ record VolumeMismatch(String reason, Text text) {
               Text.of(
                   "diagnosis.volume-size", volume, volume.text("/spec/capacity/storage"), size)));
     }
-    if (!ApiSelectors.fits(claim.at("/spec/selector"), volume.labels())) {
+    if (!LabelSelectors.fits(claim.at("/spec/selector"), volume.labels())) {
       all.add(new VolumeMismatch("selector", Text.of("diagnosis.volume-labels", volume)));
     }
     String mode = claim.at("/spec/volumeMode").asText("Filesystem");

@@ -1,12 +1,12 @@
 package dev.tasuki.diagnosis.rule.workload;
 
 import dev.tasuki.catalogue.kubernetes.diagnosis.CauseKind;
+import dev.tasuki.catalogue.kubernetes.object.LabelSelectors;
 import dev.tasuki.diagnosis.path.Situation;
 import dev.tasuki.diagnosis.rule.ClusterRule;
 import dev.tasuki.diagnosis.rule.Phrases;
 import dev.tasuki.diagnosis.rule.Suspect;
 import dev.tasuki.diagnosis.snapshot.ApiObject;
-import dev.tasuki.diagnosis.snapshot.ApiSelectors;
 import dev.tasuki.diagnosis.snapshot.Cluster;
 import dev.tasuki.diagnosis.snapshot.Pod;
 import dev.tasuki.diagnosis.snapshot.Workload;
@@ -28,7 +28,7 @@ public final class BudgetBlocksDrain implements ClusterRule {
             budget ->
                 !workload.resource().is("DaemonSet")
                     && budget.at("/spec/selector").isObject()
-                    && ApiSelectors.fits(budget.at("/spec/selector"), workload.podLabels())
+                    && LabelSelectors.fits(budget.at("/spec/selector"), workload.podLabels())
                     && budget.number("/status/expectedPods") > 0
                     && budget.number("/status/desiredHealthy")
                         >= budget.number("/status/expectedPods"))
