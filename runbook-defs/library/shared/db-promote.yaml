@@ -2,6 +2,7 @@ block: db-promote
 title: Fail a database over once, and wait for the new writer
 summary: The caller provides the gate, the lock and the guard db-has-heir.
 # No shipped runbook runs this block any more. It stays for the runbooks of teams.
+region: ${params.region}
 parameters:
   database: { type: name, description: Its identifier }
   isCluster: { type: bool, description: The identifier is that of a cluster }
@@ -18,7 +19,6 @@ steps:
         with:
           service: rds
           operation: FailoverDBCluster
-          region: ${params.region}
           params:
             dbClusterIdentifier: ${params.database}
             targetDBInstanceIdentifier: ${optional.ofNonZeroValue(params.failoverTarget)}
@@ -26,7 +26,7 @@ steps:
       - id: promoted
         title: Another member is the writer, and ${params.writer} is a reader
         action: aws.call
-        with: { service: rds, operation: DescribeDBClusters, region: "${params.region}",
+        with: { service: rds, operation: DescribeDBClusters,
                 params: { dbClusterIdentifier: "${params.database}" } }
         keep:
           status: result.dbClusters[0].status
@@ -42,13 +42,13 @@ steps:
       - id: reboot                        # also applies parameters that wait for a reboot
         title: Reboot ${params.database} onto its standby
         action: aws.call
-        with: { service: rds, operation: RebootDBInstance, region: "${params.region}",
+        with: { service: rds, operation: RebootDBInstance,
                 params: { dbInstanceIdentifier: "${params.database}", forceFailover: true } }
         undo: { none: "Failing back causes another outage, so it is a separate run." }
       - id: moved                         # RDS shows the new zone some minutes late
         title: ${params.database} is available outside ${params.writer}
         action: aws.call
-        with: { service: rds, operation: DescribeDBInstances, region: "${params.region}",
+        with: { service: rds, operation: DescribeDBInstances,
                 params: { dbInstanceIdentifier: "${params.database}" } }
         keep: { status: "result.dbInstances[0].dbInstanceStatus", zone: "result.dbInstances[0].availabilityZone" }
         until: result.status in ["available", "backing-up", "storage-optimization"] && result.zone != params.writer

@@ -1,6 +1,7 @@
 block: path-reachable
 title: Ask Reachability Analyzer whether a path is open
 summary: AWS charges for the analysis, which is deleted again. It needs the change role, so no diagnosis can run it.
+region: ${params.region}
 parameters:
   source: { type: string, description: An instance or network interface }
   destination: { type: string, description: Another one or a gateway }
@@ -17,7 +18,6 @@ steps:
         with:
           service: ec2
           operation: CreateNetworkInsightsPath
-          region: ${params.region}
           params:
             source: ${params.source}
             destination: ${params.destination}
@@ -35,13 +35,13 @@ steps:
         title: Start the analysis of the path
         when: steps.path.hasValue()
         action: aws.call
-        with: { service: ec2, operation: StartNetworkInsightsAnalysis, region: "${params.region}",
+        with: { service: ec2, operation: StartNetworkInsightsAnalysis,
                 params: { networkInsightsPathId: "${steps.path.id.value()}" } }
         keep: { id: result.networkInsightsAnalysis.networkInsightsAnalysisId }
       - id: verdict
         when: steps.analysis.hasValue()
         action: aws.call
-        with: { service: ec2, operation: DescribeNetworkInsightsAnalyses, region: "${params.region}",
+        with: { service: ec2, operation: DescribeNetworkInsightsAnalyses,
                 params: { networkInsightsAnalysisIds: ["${steps.analysis.id.value()}"] } }
         evidence: The analysis of the path
         keep:
@@ -60,13 +60,13 @@ steps:
         title: Delete the analysis
         when: steps.analysis.hasValue()
         action: aws.call
-        with: { service: ec2, operation: DeleteNetworkInsightsAnalysis, region: "${params.region}",
+        with: { service: ec2, operation: DeleteNetworkInsightsAnalysis,
                 params: { networkInsightsAnalysisId: "${steps.analysis.id.value()}" } }
       - id: dropPath
         title: Delete the path in Reachability Analyzer
         when: steps.path.hasValue()
         action: aws.call
-        with: { service: ec2, operation: DeleteNetworkInsightsPath, region: "${params.region}",
+        with: { service: ec2, operation: DeleteNetworkInsightsPath,
                 params: { networkInsightsPathId: "${steps.path.id.value()}" } }
   - id: noVerdict
     when: steps.verdict.failed.orValue(false)

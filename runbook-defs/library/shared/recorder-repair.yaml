@@ -1,6 +1,7 @@
 block: recorder-repair
 title: Recreate the AWS Config delivery channel and start the recorder
 # No shipped runbook runs this block any more. It stays for the runbooks of teams.
+region: ${params.region}
 parameters:
   recorder: { type: string, description: Its name }
   faults: { type: list, of: string, description: "The faults, as audit-state reports them" }
@@ -11,13 +12,13 @@ steps:
     title: Recreate the delivery channel for the bucket ${params.bucket}
     when: '"channel-deleted" in params.faults'
     action: aws.call
-    with: { service: config, operation: PutDeliveryChannel, region: "${params.region}",
+    with: { service: config, operation: PutDeliveryChannel,
             params: { deliveryChannel: { name: default, s3BucketName: "${params.bucket}" } } }
     undo: { none: Recording is never turned off again. }
   - id: record
     title: Start the recorder
     when: '"recorder-stopped" in params.faults'
     action: aws.call
-    with: { service: config, operation: StartConfigurationRecorder, region: "${params.region}",
+    with: { service: config, operation: StartConfigurationRecorder,
             params: { configurationRecorderName: "${params.recorder}" } }
     undo: { none: Recording is never turned off again. }

@@ -1,6 +1,7 @@
 block: table-set-units
 title: Set the capacity units of a table or index
 # No shipped runbook runs this block any more. It stays for the runbooks of teams.
+region: ${params.region}
 parameters:
   table: { type: string, description: Its name }
   index: { type: string, description: A global secondary index; empty for the table }
@@ -12,28 +13,28 @@ steps:
     title: Set the units of the table
     when: params.index == ""
     action: aws.call
-    with: { service: dynamodb, operation: UpdateTable, region: "${params.region}",
+    with: { service: dynamodb, operation: UpdateTable,
             params: { tableName: "${params.table}",
                       provisionedThroughput: { readCapacityUnits: "${params.to[0]}", writeCapacityUnits: "${params.to[1]}" } } }
     undo:
       - id: tableBack
         title: Set the units of the table back
         action: aws.call
-        with: { service: dynamodb, operation: UpdateTable, region: "${params.region}",
+        with: { service: dynamodb, operation: UpdateTable,
                 params: { tableName: "${params.table}", provisionedThroughput: {
                           readCapacityUnits: "${params.from[0]}", writeCapacityUnits: "${params.from[1]}" } } }
   - id: ofIndex
     title: Set the units of the index
     when: params.index != ""
     action: aws.call
-    with: { service: dynamodb, operation: UpdateTable, region: "${params.region}",
+    with: { service: dynamodb, operation: UpdateTable,
             params: { tableName: "${params.table}", globalSecondaryIndexUpdates: [ { update: { indexName: "${params.index}",
                       provisionedThroughput: { readCapacityUnits: "${params.to[0]}", writeCapacityUnits: "${params.to[1]}" } } } ] } }
     undo:
       - id: indexBack
         title: Set the units of the index back
         action: aws.call
-        with: { service: dynamodb, operation: UpdateTable, region: "${params.region}",
+        with: { service: dynamodb, operation: UpdateTable,
                 params: { tableName: "${params.table}", globalSecondaryIndexUpdates: [ { update: {
                           indexName: "${params.index}", provisionedThroughput: {
                           readCapacityUnits: "${params.from[0]}", writeCapacityUnits: "${params.from[1]}" } } } ] } }

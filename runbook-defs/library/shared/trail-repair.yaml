@@ -1,6 +1,7 @@
 block: trail-repair
 title: Recreate or correct a trail, and start it
 # No shipped runbook runs this block any more. It stays for the runbooks of teams.
+region: ${params.region}
 parameters:
   trail: { type: string, description: Name or ARN }
   faults: { type: list, of: string, description: "The faults, as audit-state reports them" }
@@ -14,7 +15,6 @@ steps:
     with:
       service: cloudtrail
       operation: CreateTrail
-      region: ${params.region}
       params:
         name: ${params.trail.substring(params.trail.lastIndexOf("/") + 1)}
         s3BucketName: ${params.bucket}
@@ -29,7 +29,6 @@ steps:
     with:
       service: cloudtrail
       operation: UpdateTrail
-      region: ${params.region}
       params:
         name: ${params.trail}
         s3BucketName: ${optional.ofNonZeroValue(params.bucket)}
@@ -42,6 +41,6 @@ steps:
     title: Start the trail
     when: params.faults.exists(f, f in ["trail-deleted", "trail-stopped"])
     action: aws.call
-    with: { service: cloudtrail, operation: StartLogging, region: "${params.region}",
+    with: { service: cloudtrail, operation: StartLogging,
             params: { name: "${params.trail}" } }
     undo: { none: Recording is never turned off again. }

@@ -1,5 +1,6 @@
 block: audit-delivers
 title: Wait until the recorder works and the trail delivers again
+region: ${params.region}
 parameters:
   trail: { type: string, description: Name or ARN; empty for none }
   digest: { type: bool, description: Also wait for the hourly digest }
@@ -10,7 +11,7 @@ steps:
   - id: recording
     when: params.recorder != ""
     action: aws.call
-    with: { service: config, operation: DescribeConfigurationRecorderStatus, region: "${params.region}",
+    with: { service: config, operation: DescribeConfigurationRecorderStatus,
             params: { configurationRecorderNames: ["${params.recorder}"] } }
     until: result.configurationRecordersStatus.exists(r, r.recording && r.lastStatus.upperAscii() == "SUCCESS")
     status: >-
@@ -20,7 +21,7 @@ steps:
   - id: logFile
     when: params.trail != ""
     action: aws.call
-    with: { service: cloudtrail, operation: GetTrailStatus, region: "${params.region}",
+    with: { service: cloudtrail, operation: GetTrailStatus,
             params: { name: "${params.trail}" } }
     until: result.isLogging && result.latestDeliveryTime > params.since && result.latestDeliveryError == ""
     status: >-
@@ -30,7 +31,7 @@ steps:
   - id: digestFile
     when: params.trail != "" && params.digest
     action: aws.call
-    with: { service: cloudtrail, operation: GetTrailStatus, region: "${params.region}",
+    with: { service: cloudtrail, operation: GetTrailStatus,
             params: { name: "${params.trail}" } }
     until: result.latestDigestDeliveryTime > params.since
     status: '${result.latestDigestDeliveryTime > params.since ? "a new digest was delivered" : "no new digest yet; one comes each hour"}'

@@ -13,10 +13,11 @@ symptoms: [CloudTrail was stopped, trail was deleted, audit logs do not arrive, 
 # Refuses: a start without "trail" and "recorder". It hands over, with no change, if the trail cannot be read, the recorder is
 #          deleted, only the delivery fails, or it would have to guess a bucket.
 target: account
+region: ${params.region}
 max-duration: 3h                          # waits, holds and waiting for responders do not count
 premise:                                  # checked again after approval; if false, the run ends
   - audit-broken: { trail: "${params.trail}", recorder: "${params.recorder}", bucket: "${params.bucket}",
-                    baseline: "${params.baseline}", region: "${params.region}" }
+                    baseline: "${params.baseline}" }
 parameters:
   trail: { type: string, default: "", max: 256, description: Name or ARN of the trail; empty for none }
   recorder: { type: string, default: "", max: 256, description: Name of the AWS Config recorder; * for any; empty for none }
@@ -64,10 +65,10 @@ preflight:
   - id: audit
     action: aws.audit.recording
     with: { trail: "${params.trail}", recorder: "${params.recorder}", bucket: "${params.bucket}",
-            baseline: "${params.baseline}", region: "${params.region}" }
+            baseline: "${params.baseline}" }
   - id: changes
     run: recent-changes
-    with: { resource: "${params.trail != '' ? params.trail : steps.audit.recorder}", window: 7d, region: "${params.region}" }
+    with: { resource: "${params.trail != '' ? params.trail : steps.audit.recorder}", window: 7d }
 
 decide:
   - set:
@@ -113,7 +114,7 @@ decide:
 protect:
   - id: gap                               # the event history needs no trail, but has no data events
     action: aws.call
-    with: { service: cloudtrail, operation: LookupEvents, region: "${params.region}", limit: 500,
+    with: { service: cloudtrail, operation: LookupEvents, limit: 500,
             params: { startTime: "${vars.since}", lookupAttributes: [ { attributeKey: ReadOnly, attributeValue: "false" } ] } }
     evidence: The changes in this region during the gap
     keep: { count: 'string(size(result.events)) + (result.truncated ? "+" : "")' }
@@ -132,7 +133,7 @@ act:
         title: Recreate the trail, without its former prefix, KMS key and data events
         when: '"trail-deleted" in vars.faults'
         action: aws.call
-        with: { service: cloudtrail, operation: CreateTrail, region: "${params.region}",
+        with: { service: cloudtrail, operation: CreateTrail,
                 params: { name: '${params.trail.substring(params.trail.lastIndexOf("/") + 1)}', s3BucketName: "${params.bucket}",
                           isMultiRegionTrail: true, includeGlobalServiceEvents: true, enableLogFileValidation: true } }
         undo: { none: Recording is never turned off again. }
@@ -143,7 +144,6 @@ act:
         with:
           service: cloudtrail
           operation: UpdateTrail
-          region: ${params.region}
           params:                         # a value that is empty or false is left out, and so stays as it is
             name: ${params.trail}
             s3BucketName: ${optional.ofNonZeroValue(params.bucket)}
@@ -155,26 +155,26 @@ act:
         title: Start the trail
         when: vars.faults.exists(f, f in ["trail-deleted", "trail-stopped"])
         action: aws.call
-        with: { service: cloudtrail, operation: StartLogging, region: "${params.region}", params: { name: "${params.trail}" } }
+        with: { service: cloudtrail, operation: StartLogging, params: { name: "${params.trail}" } }
         undo: { none: Recording is never turned off again. }
       - id: select
         title: Record management events, beside what is selected
         when: '"no-management-events" in vars.faults'
         action: aws.call
-        with: { service: cloudtrail, operation: PutEventSelectors, region: "${params.region}", params: "${steps.audit.selectors}" }
+        with: { service: cloudtrail, operation: PutEventSelectors, params: "${steps.audit.selectors}" }
         undo: { none: Recording is never reduced again. }
       - id: channel                       # before the recorder, which does not start without one
         title: Recreate the delivery channel for the bucket ${params.configBucket}
         when: '"channel-deleted" in vars.faults'
         action: aws.call
-        with: { service: config, operation: PutDeliveryChannel, region: "${params.region}",
+        with: { service: config, operation: PutDeliveryChannel,
                 params: { deliveryChannel: { name: default, s3BucketName: "${params.configBucket}" } } }
         undo: { none: Recording is never turned off again. }
       - id: record
         title: Start the recorder
         when: '"recorder-stopped" in vars.faults'
         action: aws.call
-        with: { service: config, operation: StartConfigurationRecorder, region: "${params.region}",
+        with: { service: config, operation: StartConfigurationRecorder,
                 params: { configurationRecorderName: "${steps.audit.recorder}" } }
         undo: { none: Recording is never turned off again. }
   - set:
@@ -188,7 +188,7 @@ verify:
   - id: delivers
     run: audit-delivers
     with: { trail: "${params.trail}", digest: "${params.baseline || steps.audit.validates}", since: "${vars.restored}",
-            recorder: "${steps.audit.recorder}", region: "${params.region}" }
+            recorder: "${steps.audit.recorder}" }
   - finish:
       outcome: done
       message: >-

@@ -9,10 +9,11 @@ summary: >-
   disabled queue or compute environment need manual work.
 symptoms: [AWS Batch job failed, Spot host was terminated under a job, essential container in task exited]
 target: account
+region: ${params.region}
 max-duration: 12h
 lock: batch/${params.job}
 premise:                                  # checked again after approval; if false, the run ends
-  - job-not-resubmitted: { job: "${params.job}", region: "${params.region}" }
+  - job-not-resubmitted: { job: "${params.job}" }
 parameters:
   job: { type: string, pattern: "[-0-9a-f]{36}", description: Id of the job that failed }
   region: { type: string, default: "", max: 30, description: Empty for the account's first region }
@@ -27,7 +28,7 @@ triggers:
 preflight:
   - id: old
     action: aws.call
-    with: { service: batch, operation: DescribeJobs, region: "${params.region}", params: { jobs: ["${params.job}"] } }
+    with: { service: batch, operation: DescribeJobs, params: { jobs: ["${params.job}"] } }
     evidence: The job that failed
     keep:
       jobs: >-
@@ -71,7 +72,6 @@ act:
     with:
       service: batch
       operation: SubmitJob
-      region: ${params.region}
       params:
         jobName: rerun-${params.job}
         jobQueue: ${steps.old.queue}
@@ -88,14 +88,14 @@ act:
         title: Terminate the new job
         when: steps.submit.jobId.hasValue()
         action: aws.call
-        with: { service: batch, operation: TerminateJob, region: "${params.region}",
+        with: { service: batch, operation: TerminateJob,
                 params: { jobId: "${steps.submit.jobId.value()}", reason: "Undone by ${run.id}" } }
 
 verify:
   - id: ended
     title: The new job ends
     action: aws.call
-    with: { service: batch, operation: DescribeJobs, region: "${params.region}", params: { jobs: ["${steps.submit.jobId}"] } }
+    with: { service: batch, operation: DescribeJobs, params: { jobs: ["${steps.submit.jobId}"] } }
     keep: { status: 'result.jobs[?0].status.orValue("")', why: 'result.jobs[?0].statusReason.orValue("")' }
     until: result.status in ["SUCCEEDED", "FAILED"]
     status: 'the job is ${listed(result.status, "-")}; reason: ${listed(result.why, "none")}'

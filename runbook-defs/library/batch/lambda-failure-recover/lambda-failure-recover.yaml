@@ -15,11 +15,11 @@ symptoms: [Lambda errors after a release, function is throttled, function times 
 # Refuses: if it cannot tell which alias fails; with skipRecords, unless exactly one stream retries indefinitely and reports what
 #          it skips. It hands over if CloudWatch has no data or no fix applies, and ends if the function is healthy.
 target: account
+region: ${params.region}
 max-duration: 45m                         # waits, holds and waiting for responders do not count
 lock: function/${params.name}
 premise:                                  # checked again after approval; if false, the run ends
-  - lambda-fails: { name: "${params.name}", alias: "${params.alias}", percent: "${params.normal}",
-                    region: "${params.region}" }
+  - lambda-fails: { name: "${params.name}", alias: "${params.alias}", percent: "${params.normal}" }
 parameters:
   name: { type: string, pattern: "[A-Za-z0-9_-]{1,64}", description: Of the function }
   alias: { type: string, default: "", max: 128, description: The alias that fails; empty for the only one }
@@ -40,7 +40,7 @@ triggers:                                 # "start: propose" diagnoses, and a re
 
 preflight:                                # a false assert undoes and ends the run; a false guard or a late "within" holds the run
   - { id: rate, run: lambda-failures,
-      with: { name: "${params.name}", alias: "${params.alias}", region: "${params.region}" } }
+      with: { name: "${params.name}", alias: "${params.alias}" } }
   - id: silent
     when: steps.rate.percent < 0.0
     finish:
@@ -55,7 +55,7 @@ preflight:                                # a false assert undoes and ends the r
         In ten minutes ${steps.rate.percent} % of calls failed and none was throttled. Check the event source. If a bad
         record blocks a stream although few calls fail, start with skipRecords=true and normal=0.
   - { id: fn, run: lambda-state,
-      with: { name: "${params.name}", alias: "${params.alias}", region: "${params.region}" } }
+      with: { name: "${params.name}", alias: "${params.alias}" } }
 
 decide:
   - set:
@@ -135,7 +135,6 @@ act:
     with:
       service: lambda
       operation: UpdateAlias
-      region: ${params.region}
       params:
         functionName: ${params.name}
         name: ${steps.fn.alias}
@@ -149,7 +148,6 @@ act:
         with:
           service: lambda
           operation: UpdateAlias
-          region: ${params.region}
           params:
             functionName: ${params.name}
             name: ${steps.fn.alias}
@@ -161,52 +159,51 @@ act:
     when: vars.fix == "memory"
     gate: Give ${params.name} ${vars.doubledMemory} MB instead of ${steps.fn.memory}? Each millisecond then costs up to twice as much.
     action: aws.call
-    with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
+    with: { service: lambda, operation: UpdateFunctionConfiguration,
             params: { functionName: "${params.name}", memorySize: "${vars.doubledMemory}" } }
     undo:
       - id: shrink
         title: Set the memory back
         action: aws.call
-        with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
+        with: { service: lambda, operation: UpdateFunctionConfiguration,
                 params: { functionName: "${params.name}", memorySize: "${steps.fn.memory}" } }
   - id: prolong
     title: Double the timeout
     when: vars.fix == "timeout"
     gate: Give ${params.name} ${vars.doubledTimeout} s instead of ${steps.fn.timeout}? Its callers and queues must allow for that.
     action: aws.call
-    with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
+    with: { service: lambda, operation: UpdateFunctionConfiguration,
             params: { functionName: "${params.name}", timeout: "${vars.doubledTimeout}" } }
     undo:
       - id: shorten
         title: Set the timeout back
         action: aws.call
-        with: { service: lambda, operation: UpdateFunctionConfiguration, region: "${params.region}",
+        with: { service: lambda, operation: UpdateFunctionConfiguration,
                 params: { functionName: "${params.name}", timeout: "${steps.fn.timeout}" } }
   - id: widen
     title: Double the reserved concurrency
     when: vars.fix == "concurrency"
     gate: Let ${params.name} run ${counted(vars.doubledConcurrency, "time")} at once? Its dependencies get up to twice the load.
     action: aws.call
-    with: { service: lambda, operation: PutFunctionConcurrency, region: "${params.region}",
+    with: { service: lambda, operation: PutFunctionConcurrency,
             params: { functionName: "${params.name}", reservedConcurrentExecutions: "${vars.doubledConcurrency}" } }
     undo:
       - id: narrow
         title: Set the reserved concurrency back
         action: aws.call
-        with: { service: lambda, operation: PutFunctionConcurrency, region: "${params.region}",
+        with: { service: lambda, operation: PutFunctionConcurrency,
                 params: { functionName: "${params.name}", reservedConcurrentExecutions: "${steps.fn.reserved}" } }
   - id: stream                            # needs approval, and ends the run
     when: params.skipRecords
     run: lambda-stream-unblock
-    with: { name: "${params.name}", alias: "${steps.fn.alias}", region: "${params.region}" }
+    with: { name: "${params.name}", alias: "${steps.fn.alias}" }
 
 verify:
   - set: { changed: now }
   - id: succeeds
     title: Errors are back to normal, or throttles have ended
     action: aws.metric
-    with: { namespace: AWS/Lambda, metric: "${vars.fails ? 'Errors' : 'Throttles'}", dimensions: "${steps.rate.dimensions}",
-            region: "${params.region}" }
+    with: { namespace: AWS/Lambda, metric: "${vars.fails ? 'Errors' : 'Throttles'}", dimensions: "${steps.rate.dimensions}" }
     keep:
       fresh: result.points.exists(p, p.at > vars.changed)
       percent: result.value * 100.0       # the value is a share of the calls

@@ -1,5 +1,6 @@
 block: lambda-state
 title: Read the version and limits of a function
+region: ${params.region}
 parameters:
   name: { type: string, description: Of the function }
   alias: { type: string, description: Empty for its only alias }
@@ -10,7 +11,7 @@ limits:
 steps:
   - id: aliases
     action: aws.call
-    with: { service: lambda, operation: ListAliases, complete: true, region: "${params.region}",
+    with: { service: lambda, operation: ListAliases, complete: true,
             params: { functionName: "${params.name}" } }
     evidence: The aliases before any change
     keep: { meant: 'result.aliases.filter(a, params.alias in ["", a.name])', names: "result.aliases.map(a, a.name)" }
@@ -21,7 +22,7 @@ steps:
       weights: steps.aliases.meant.map(a, a.routingConfig.additionalVersionWeights)[?0].orValue({})
   - id: settings
     action: aws.call
-    with: { service: lambda, operation: GetFunctionConfiguration, region: "${params.region}",
+    with: { service: lambda, operation: GetFunctionConfiguration,
             params: { functionName: "${params.name}", qualifier: "${vars.version}" } }
     evidence: The settings before any change
     keep:
@@ -43,7 +44,7 @@ steps:
   - id: versions
     when: vars.version != "$LATEST"
     action: aws.call
-    with: { service: lambda, operation: ListVersionsByFunction, region: "${params.region}", limit: 2000,
+    with: { service: lambda, operation: ListVersionsByFunction, limit: 2000,
             params: { functionName: "${params.name}" } }
     keep:                                 # of a list that was cut, the newest are missing
       previous: >-
@@ -51,12 +52,11 @@ steps:
         .filter(v, v < int(vars.version)))
   - id: concurrency
     action: aws.call
-    with: { service: lambda, operation: GetFunctionConcurrency, region: "${params.region}",
+    with: { service: lambda, operation: GetFunctionConcurrency,
             params: { functionName: "${params.name}" } }
   - id: longest
     action: aws.metric
-    with: { namespace: AWS/Lambda, metric: Duration, statistic: Maximum, dimensions: { FunctionName: "${params.name}" },
-            region: "${params.region}" }
+    with: { namespace: AWS/Lambda, metric: Duration, statistic: Maximum, dimensions: { FunctionName: "${params.name}" } }
   - set:
       hasCanary: size(vars.weights) > 0
       previous: steps.versions.previous.orValue(0)    # 0 if there is none, or it is not known

@@ -4,6 +4,7 @@ summary: >-
   Lambda retries a failed batch until its records expire, which blocks the shard. This block makes Lambda split such a batch
   and give up after three retries. It needs an on-failure destination, which is notified of each skipped record. An undo does
   not bring skipped records back.
+region: ${params.region}
 parameters:
   name: { type: string, description: Of the function }
   alias: { type: string, description: The alias that the stream calls; empty for none }
@@ -11,7 +12,7 @@ parameters:
 steps:
   - id: mappings
     action: aws.call
-    with: { service: lambda, operation: ListEventSourceMappings, complete: true, region: "${params.region}",
+    with: { service: lambda, operation: ListEventSourceMappings, complete: true,
             params: { functionName: '${params.alias == "" ? params.name : params.name + ":" + params.alias}' } }
     evidence: The event sources before any change
     keep:
@@ -28,8 +29,7 @@ steps:
     message: Skipped records would not be reported anywhere. Give the mapping ${vars.mapping.uuid} an on-failure destination first.
   - id: behind
     action: aws.metric
-    with: { namespace: AWS/Lambda, metric: IteratorAge, statistic: Maximum, dimensions: { FunctionName: "${params.name}" },
-            region: "${params.region}" }
+    with: { namespace: AWS/Lambda, metric: IteratorAge, statistic: Maximum, dimensions: { FunctionName: "${params.name}" } }
     keep: { found: result.found, millis: result.value }
   - id: finding
     when: run.mode == "diagnose"
@@ -50,13 +50,13 @@ steps:
       Have ${params.name} skip each record of ${vars.stream} that fails four times? They are reported to
       ${vars.destination}. Deny unless only single records fail: if all fail, all are skipped.
     action: aws.call
-    with: { service: lambda, operation: UpdateEventSourceMapping, region: "${params.region}",
+    with: { service: lambda, operation: UpdateEventSourceMapping,
             params: { uuid: "${vars.mapping.uuid}", bisectBatchOnFunctionError: true, maximumRetryAttempts: 3 } }
     undo:
       - id: repeat
         title: Retry failed batches indefinitely again
         action: aws.call
-        with: { service: lambda, operation: UpdateEventSourceMapping, region: "${params.region}",
+        with: { service: lambda, operation: UpdateEventSourceMapping,
                 params: { uuid: "${vars.mapping.uuid}", maximumRetryAttempts: -1,
                           bisectBatchOnFunctionError: "${vars.mapping.bisectBatchOnFunctionError}" } }
   - id: track                             # stays open until the measure has ended
@@ -64,14 +64,13 @@ steps:
     run: stream-skip-track
     wait: false
     with: { name: '${params.alias == "" ? params.name : params.name + ":" + params.alias}', mapping: "${vars.mapping.uuid}",
-            bisected: "${vars.mapping.bisectBatchOnFunctionError}", region: "${params.region}" }
+            bisected: "${vars.mapping.bisectBatchOnFunctionError}" }
     on-failure: continue
   - set: { changed: now }
   - id: catchesUp
     title: The function catches up with the stream
     action: aws.metric
-    with: { namespace: AWS/Lambda, metric: IteratorAge, statistic: Maximum, dimensions: { FunctionName: "${params.name}" },
-            region: "${params.region}" }
+    with: { namespace: AWS/Lambda, metric: IteratorAge, statistic: Maximum, dimensions: { FunctionName: "${params.name}" } }
     until: result.points.exists(p, p.at > vars.changed) && result.value < max([steps.behind.millis, 60000.0])
     status: >-
       ${result.points.exists(p, p.at > vars.changed) ? "it is " + string(int(result.value) / 1000) + " s behind" : "CloudWatch has no data

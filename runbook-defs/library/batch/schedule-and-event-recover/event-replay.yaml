@@ -1,5 +1,6 @@
 block: event-replay
 title: Replay archived events to one rule after approval
+region: ${params.region}
 parameters:
   rule: { type: string, description: Its ARN }
   bus: { type: string, description: The name of its bus }
@@ -11,7 +12,7 @@ steps:
            replay: '"tasuki-" + string(int(run.started))' }
   - id: archives
     action: aws.call
-    with: { service: events, operation: ListArchives, complete: true, region: "${params.region}",
+    with: { service: events, operation: ListArchives, complete: true,
             params: { eventSourceArn: "${vars.busArn}", state: ENABLED } }
     keep: { names: "result.archives.map(a, a.archiveName)" }
   - when: size(steps.archives.names) != 1
@@ -26,7 +27,7 @@ steps:
       Send ${params.rule} the events from ${params.from} to ${params.to} again? They come out of order, and some a second
       time. Approve only if its targets can handle that. The archive may lack those of the last ten minutes.
     action: aws.call
-    with: { service: events, operation: StartReplay, region: "${params.region}",
+    with: { service: events, operation: StartReplay,
             params: { replayName: "${vars.replay}", eventStartTime: "${params.from}", eventEndTime: "${params.to}",
                       eventSourceArn: "${params.rule.split(':rule/')[0]}:archive/${steps.archives.names[0]}",
                       destination: { arn: "${vars.busArn}", filterArns: ["${params.rule}"] } } }
@@ -34,7 +35,7 @@ steps:
   - id: sent
     title: The replay has ended
     action: aws.call
-    with: { service: events, operation: DescribeReplay, region: "${params.region}",
+    with: { service: events, operation: DescribeReplay,
             params: { replayName: "${vars.replay}" } }
     keep: { status: result.state, reason: result.stateReason }
     until: result.status in ["COMPLETED", "FAILED", "CANCELLED"]

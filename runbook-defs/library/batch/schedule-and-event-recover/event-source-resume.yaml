@@ -1,5 +1,6 @@
 block: event-source-resume
 title: Enable a rule or schedule, start a pipe or redrive an execution, and wait for it
+region: ${params.region}
 parameters:
   name: { type: string, description: Its name or ARN }
   kind: { type: string, description: The kind of resource }
@@ -11,11 +12,11 @@ steps:
       - id: enable                        # undo: disabled again, when a responder orders it
         title: Enable the rule
         action: aws.call
-        with: { service: events, operation: EnableRule, region: "${params.region}",
+        with: { service: events, operation: EnableRule,
                 params: { name: "${params.name}", eventBusName: "${params.bus}" } }
       - id: enabled
         action: aws.call
-        with: { service: events, operation: DescribeRule, region: "${params.region}",
+        with: { service: events, operation: DescribeRule,
                 params: { name: "${params.name}", eventBusName: "${params.bus}" } }
         keep: { status: result.state }
         until: result.status == "ENABLED"
@@ -26,17 +27,17 @@ steps:
       - id: start
         title: Start the pipe
         action: aws.call
-        with: { service: pipes, operation: StartPipe, region: "${params.region}",
+        with: { service: pipes, operation: StartPipe,
                 params: { name: "${params.name}" } }
         undo:
           - id: stop
             title: Stop the pipe again
             action: aws.call
-            with: { service: pipes, operation: StopPipe, region: "${params.region}",
+            with: { service: pipes, operation: StopPipe,
                     params: { name: "${params.name}" } }
       - id: started
         action: aws.call
-        with: { service: pipes, operation: DescribePipe, region: "${params.region}",
+        with: { service: pipes, operation: DescribePipe,
                 params: { name: "${params.name}" } }
         keep: { status: result.currentState }
         until: result.status == "RUNNING"
@@ -47,13 +48,13 @@ steps:
       - id: redrive
         title: Redrive the execution
         action: aws.call
-        with: { service: stepfunctions, operation: RedriveExecution, region: "${params.region}",
+        with: { service: stepfunctions, operation: RedriveExecution,
                 params: { executionArn: "${params.name}" } }
         undo: { none: The effects of its steps cannot be undone. }
       - id: ended
         title: The execution has ended
         action: aws.call
-        with: { service: stepfunctions, operation: DescribeExecution, region: "${params.region}",
+        with: { service: stepfunctions, operation: DescribeExecution,
                 params: { executionArn: "${params.name}" } }
         keep: { status: result.status, error: result.error, fresh: result.redriveDate >= run.started }
         until: result.fresh && result.status != "RUNNING"
@@ -68,10 +69,10 @@ steps:
       - id: enableSchedule
         title: Enable the schedule
         action: aws.scheduler.set-state
-        with: { schedule: "${params.name}", group: "${params.bus}", region: "${params.region}", from: DISABLED, to: ENABLED }
+        with: { schedule: "${params.name}", group: "${params.bus}", from: DISABLED, to: ENABLED }
       - id: scheduled
         action: aws.call
-        with: { service: scheduler, operation: GetSchedule, region: "${params.region}",
+        with: { service: scheduler, operation: GetSchedule,
                 params: { name: "${params.name}", groupName: "${params.bus}" } }
         keep: { status: result.state }
         until: result.status == "ENABLED"

@@ -1,5 +1,6 @@
 block: event-source-state
 title: Read whether a rule, pipe, execution or schedule is running
+region: ${params.region}
 parameters:
   name: { type: string, description: Its name or ARN }
   kind: { type: string, description: The kind of resource }
@@ -9,21 +10,21 @@ steps:
   - id: rule
     when: params.kind == "rule"
     action: aws.call
-    with: { service: events, operation: DescribeRule, region: "${params.region}",
+    with: { service: events, operation: DescribeRule,
             params: { name: "${params.name}", eventBusName: "${params.bus}" } }
     evidence: The rule
     keep: { said: "[result.state, result.scheduleExpression]", arn: result.arn }
   - id: pipe
     when: params.kind == "pipe"
     action: aws.call
-    with: { service: pipes, operation: DescribePipe, region: "${params.region}",
+    with: { service: pipes, operation: DescribePipe,
             params: { name: "${params.name}" } }
     evidence: The pipe
     keep: { said: "[result.currentState, result.stateReason]" }
   - id: execution
     when: params.kind == "execution"
     action: aws.call
-    with: { service: stepfunctions, operation: DescribeExecution, region: "${params.region}",
+    with: { service: stepfunctions, operation: DescribeExecution,
             params: { executionArn: "${params.name}" } }
     evidence: The execution and its error
     keep:                                 # two redrives are enough
@@ -32,7 +33,7 @@ steps:
   - id: schedule
     when: params.kind == "schedule"
     action: aws.call
-    with: { service: scheduler, operation: GetSchedule, region: "${params.region}",
+    with: { service: scheduler, operation: GetSchedule,
             params: { name: "${params.name}", groupName: "${params.bus}" } }
     keep: { said: '[result.state, result.scheduleExpression + " " + result.scheduleExpressionTimezone]' }
   - set:

@@ -12,11 +12,11 @@ symptoms:
   - events or notifications do not arrive
   - Step Functions execution failed
 target: account
+region: ${params.region}
 lock: events/${params.kind}/${params.name}
 premise:                                  # checked again after approval; if false, the run ends
   - event-source-stopped: { name: "${params.name}", kind: "${params.kind}", bus: "${params.bus}",
-                            anyway: "${params.replayFrom.hasValue()}",
-                            region: "${params.region}" }
+                            anyway: "${params.replayFrom.hasValue()}" }
 parameters:
   name: { type: string, max: 256, description: "Its name, or the ARN of an execution" }
   kind: { type: string, default: rule, choices: [rule, pipe, execution, schedule], description: The kind of resource }
@@ -63,7 +63,7 @@ steps:
   - assert: params.replayFrom.optMap(t, params.kind == "rule" && t < run.started && int(run.started) - int(t) <= limits.maxReplayHours * 3600).orValue(true)
     message: replayFrom is only for a rule, and has to be within the last ${limits.maxReplayHours} hours.
   - { id: source, run: event-source-state,
-      with: { name: "${params.name}", kind: "${params.kind}", bus: "${params.bus}", region: "${params.region}" } }
+      with: { name: "${params.name}", kind: "${params.kind}", bus: "${params.bus}" } }
   - when: "!steps.source.stopped && !params.replayFrom.hasValue()"
     finish:
       outcome: handed-over
@@ -93,13 +93,12 @@ steps:
       Make ${params.name} run again? ${params.kind == "execution" ? "The step that failed runs once more, with the old definition"
       : "Someone may have stopped it on purpose, and its targets get events at once"}.
     run: event-source-resume
-    with: { name: "${params.name}", kind: "${params.kind}", bus: "${params.bus}", region: "${params.region}" }
+    with: { name: "${params.name}", kind: "${params.kind}", bus: "${params.bus}" }
   - set: { gapEnd: now }
   - id: replay                            # needs approval
     when: params.replayFrom.hasValue()
     run: event-replay
-    with: { rule: "${steps.source.arn}", bus: "${params.bus}", from: "${params.replayFrom.value()}", to: "${vars.gapEnd}",
-            region: "${params.region}" }
+    with: { rule: "${steps.source.arn}", bus: "${params.bus}", from: "${params.replayFrom.value()}", to: "${vars.gapEnd}" }
   - finish:
       outcome: done
       message: >-

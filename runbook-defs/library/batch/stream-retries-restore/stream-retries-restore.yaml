@@ -8,8 +8,9 @@ summary: >-
   these settings since, or if the function fails again. Records that were skipped are not read again.
 symptoms: [a stream is still set to skip records]
 target: account
+region: ${params.region}
 premise:                                  # checked again after approval; if false, the run ends
-  - stream-skips-needlessly: { name: "${params.name}", mapping: "${params.mapping}", region: "${params.region}" }
+  - stream-skips-needlessly: { name: "${params.name}", mapping: "${params.mapping}" }
 parameters:
   name: { type: string, description: "The name of the function, with the alias that the stream calls" }
   mapping: { type: string, max: 100, description: UUID of the event source mapping }
@@ -20,7 +21,7 @@ preflight:
   - id: before
     title: Read the event source mapping
     action: aws.call
-    with: { service: lambda, operation: ListEventSourceMappings, complete: true, region: "${params.region}",
+    with: { service: lambda, operation: ListEventSourceMappings, complete: true,
             params: { functionName: "${params.name}" } }
     keep: { streams: "result.eventSourceMappings.filter(m, m.uuid == params.mapping && m.maximumRetryAttempts == 3).map(m, m.eventSourceArn)" }
     evidence: The event sources before their retries are restored
@@ -53,20 +54,20 @@ act:
             title: Retry failed batches indefinitely again
             lock: function/${params.name.split(":")[0]}
             action: aws.call
-            with: { service: lambda, operation: UpdateEventSourceMapping, region: "${params.region}",
+            with: { service: lambda, operation: UpdateEventSourceMapping,
                     params: { uuid: "${params.mapping}", maximumRetryAttempts: -1, bisectBatchOnFunctionError: "${params.bisected}" } }
             undo:
               - id: skip
                 title: Give up after three retries again
                 action: aws.call
-                with: { service: lambda, operation: UpdateEventSourceMapping, region: "${params.region}",
+                with: { service: lambda, operation: UpdateEventSourceMapping,
                         params: { uuid: "${params.mapping}", maximumRetryAttempts: 3, bisectBatchOnFunctionError: true } }
 
 verify:
   - id: applied
     title: The mapping has its earlier settings
     action: aws.call
-    with: { service: lambda, operation: ListEventSourceMappings, complete: true, region: "${params.region}",
+    with: { service: lambda, operation: ListEventSourceMappings, complete: true,
             params: { functionName: "${params.name}" } }
     keep:
       restored: >-

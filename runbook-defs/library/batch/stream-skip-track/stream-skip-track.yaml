@@ -7,6 +7,7 @@ summary: >-
   reminds the owner. Once the function has had calls and no errors for 24 hours, it starts stream-retries-restore, which asks for
   approval. It does so at most once a week, in the first four weeks.
 target: account
+region: ${params.region}
 max-duration: 365d
 temporary: ${params.name} skips records of its stream that fail four times
 parameters:
@@ -27,7 +28,7 @@ steps:
           - id: inForce
             title: Wait until the retries are set back
             action: aws.call
-            with: { service: lambda, operation: ListEventSourceMappings, complete: true, region: "${params.region}",
+            with: { service: lambda, operation: ListEventSourceMappings, complete: true,
                     params: { functionName: "${params.name}" } }
             keep: { skips: 'result.eventSourceMappings.exists(m, m.uuid == params.mapping && m.maximumRetryAttempts == 3)' }
             until: "!result.skips"
@@ -52,7 +53,7 @@ steps:
           - id: recovered
             title: Wait until the function has had calls and no errors for 24 hours
             action: aws.metric
-            with: { namespace: AWS/Lambda, metric: Errors, statistic: Sum, window: 24h, period: 1h, region: "${params.region}",
+            with: { namespace: AWS/Lambda, metric: Errors, statistic: Sum, window: 24h, period: 1h,
                     dimensions: { FunctionName: '${params.name.split(":")[0]}' } }
             keep: { calm: result.found && result.sum == 0.0 }
             until: result.calm
@@ -65,6 +66,6 @@ steps:
             when: state.recovered == "done"
             run: stream-retries-restore
             wait: false
-            with: { name: "${params.name}", mapping: "${params.mapping}", bisected: "${params.bisected}", region: "${params.region}" }
+            with: { name: "${params.name}", mapping: "${params.mapping}", bisected: "${params.bisected}" }
             on-failure: continue
       - { id: owner, run: measure-remind, with: { text: "${vars.how.en}", ja: "${vars.how.ja}" } }

@@ -12,9 +12,10 @@ symptoms:
   - GitHub Actions workflow is flaky
   - stage of CodePipeline or CodeBuild failed
 target: account
+region: ${params.region}
 lock: pipeline/${params.pipeline}
 premise:                                  # checked again after approval; if false, the run ends
-  - pipeline-still-failed: { pipeline: "${params.pipeline}", githubRun: "${params.githubRun}", region: "${params.region}" }
+  - pipeline-still-failed: { pipeline: "${params.pipeline}", githubRun: "${params.githubRun}" }
 parameters:
   pipeline: { type: string, max: 100, description: Its name in CodePipeline; for GitHub the project in tasuki.yml }
   githubRun: { type: string, default: "", pattern: "[0-9]{0,20}", description: The id of a run of GitHub Actions }
@@ -29,7 +30,7 @@ triggers:
 
 preflight:
   - { id: last, run: pipeline-failure,
-      with: { pipeline: "${params.pipeline}", githubRun: "${params.githubRun}", region: "${params.region}" } }
+      with: { pipeline: "${params.pipeline}", githubRun: "${params.githubRun}" } }
   - when: "!steps.last.failed"
     finish: { outcome: no-action, message: "Nothing has failed in ${params.pipeline}, or it runs again already." }
   - id: log
@@ -80,7 +81,7 @@ act:
         title: Retry the failed actions of the stage
         when: params.githubRun == ""
         action: aws.call
-        with: { service: codepipeline, operation: RetryStageExecution, region: "${params.region}",
+        with: { service: codepipeline, operation: RetryStageExecution,
                 params: { pipelineName: "${params.pipeline}", stageName: "${steps.last.stage}",
                           pipelineExecutionId: "${steps.last.execution}", retryMode: FAILED_ACTIONS } }
         undo: { none: The effects of a pipeline are not undone. }
@@ -96,7 +97,7 @@ verify:                                   # at first both still show the old fai
     title: The execution has ended
     when: params.githubRun == ""
     action: aws.call
-    with: { service: codepipeline, operation: GetPipelineExecution, region: "${params.region}",
+    with: { service: codepipeline, operation: GetPipelineExecution,
             params: { pipelineName: "${params.pipeline}", pipelineExecutionId: "${steps.last.execution}" } }
     keep: { status: result.pipelineExecution.status }
     until: '!(result.status in ["InProgress", "Stopping"])'

@@ -8,11 +8,11 @@ summary: >-
   application. It does not stop the pipeline, so the next commit deploys the bad change again unless you revert it.
 symptoms: [CodePipeline deployed a bad release, deploy stage has to go back]
 target: account
+region: ${params.region}
 max-duration: 2h
 lock: pipeline/${params.pipeline}
 premise:                                  # checked again after approval; if false, the run ends
-  - stage-unchanged: { pipeline: "${params.pipeline}", stage: "${params.stage}", named: "${params.toExecution.hasValue()}",
-                       region: "${params.region}" }
+  - stage-unchanged: { pipeline: "${params.pipeline}", stage: "${params.stage}", named: "${params.toExecution.hasValue()}" }
 parameters:
   pipeline: { type: string, pattern: "[A-Za-z0-9.@_-]{1,100}", description: Its name }
   stage: { type: string, pattern: "[A-Za-z0-9.@_-]{1,100}", description: The stage that deploys }
@@ -20,14 +20,13 @@ parameters:
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 
 preflight:
-  - { id: stage, run: stage-state, with: { pipeline: "${params.pipeline}", stage: "${params.stage}", region: "${params.region}" } }
+  - { id: stage, run: stage-state, with: { pipeline: "${params.pipeline}", stage: "${params.stage}" } }
   - id: history
     title: Which executions succeeded in ${params.stage}?
     action: aws.call
     with:
       service: codepipeline
       operation: ListPipelineExecutions
-      region: ${params.region}
       limit: 50
       params: { pipelineName: "${params.pipeline}", filter: { succeededInStage: { stageName: "${params.stage}" } } }
     keep:                                 # the newest first; an earlier rollback stands for the execution that it went to
@@ -64,7 +63,7 @@ decide:
 protect:
   - id: before
     action: aws.call
-    with: { service: codepipeline, operation: GetPipelineState, region: "${params.region}", params: { name: "${params.pipeline}" } }
+    with: { service: codepipeline, operation: GetPipelineState, params: { name: "${params.pipeline}" } }
     evidence: The pipeline before the rollback
     keep: { version: result.pipelineVersion }
     on-failure: continue                  # an installation may have no store for evidence
@@ -78,12 +77,11 @@ act:
       Data that the release has migrated stays as it is.
     guards:
       - stage-unchanged: { pipeline: "${params.pipeline}", stage: "${params.stage}", named: true,
-                           execution: "${steps.stage.execution}", region: "${params.region}" }
+                           execution: "${steps.stage.execution}" }
     action: aws.call
     with:
       service: codepipeline
       operation: RollbackStage
-      region: ${params.region}
       params: { pipelineName: "${params.pipeline}", stageName: "${params.stage}", targetPipelineExecutionId: "${vars.to.id}" }
     undo: { none: Going forward again is a new release. }
 
@@ -91,7 +89,7 @@ verify:
   - id: deployed
     title: The rollback succeeds
     action: aws.call
-    with: { service: codepipeline, operation: GetPipelineState, region: "${params.region}", params: { name: "${params.pipeline}" } }
+    with: { service: codepipeline, operation: GetPipelineState, params: { name: "${params.pipeline}" } }
     keep:
       status: >-
         result.stageStates.filter(s, s.stageName == params.stage && s.latestExecution.type == "ROLLBACK"

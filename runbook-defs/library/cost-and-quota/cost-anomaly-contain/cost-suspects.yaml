@@ -1,5 +1,6 @@
 block: cost-suspects
 title: Find the instances behind a rise in cost
+region: ${params.region}
 parameters:
   usage: { type: list, of: string, description: "Usage types, such as APN1-BoxUsage:p3.8xlarge" }
   since: { type: timestamp, description: Only instances that were started later }
@@ -12,7 +13,6 @@ steps:
       service: ec2
       operation: DescribeInstances
       complete: true
-      region: ${params.region}
       limit: 500
       params:
         filters:
@@ -37,7 +37,7 @@ steps:
     steps:
       - id: detectors
         action: aws.call
-        with: { service: guardduty, operation: ListDetectors, complete: true, region: "${params.region}" }
+        with: { service: guardduty, operation: ListDetectors, complete: true }
       - id: batches                       # GuardDuty takes 50 ids in one request
         when: size(steps.detectors.detectorIds.orValue([])) > 0
         foreach: { in: "chunks(vars.recent.map(i, i.id), [50])", as: ids }
@@ -47,7 +47,6 @@ steps:
             with:
               service: guardduty
               operation: ListFindings
-              region: ${params.region}
               params:
                 detectorId: ${steps.detectors.detectorIds.orValue([]).join("")}
                 findingCriteria:

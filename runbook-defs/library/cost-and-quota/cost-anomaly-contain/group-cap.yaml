@@ -1,12 +1,13 @@
 block: group-cap
 title: Cap an Auto Scaling group after approval
+region: ${params.region}
 parameters:
   group: { type: string, description: Its name }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: sizes
     action: aws.call
-    with: { service: autoscaling, operation: DescribeAutoScalingGroups, region: "${params.region}",
+    with: { service: autoscaling, operation: DescribeAutoScalingGroups,
             params: { autoScalingGroupNames: ["${params.group}"] } }
     evidence: The group before its cap
     keep:
@@ -22,23 +23,23 @@ steps:
       grown since this approval request, the surplus is terminated.
     lock: group/${params.group}
     action: aws.call
-    with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",
+    with: { service: autoscaling, operation: UpdateAutoScalingGroup,
             params: { autoScalingGroupName: "${params.group}", maxSize: "${steps.sizes.desired}" } }
     undo:
       - id: raise
         title: Set the group's maximum size back
         action: aws.call
-        with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",
+        with: { service: autoscaling, operation: UpdateAutoScalingGroup,
                 params: { autoScalingGroupName: "${params.group}", maxSize: "${steps.sizes.most}" } }
   - id: track                             # stays open until the measure has ended
     when: run.mode == "execute" && steps.sizes.desired < steps.sizes.most
     run: group-cap-track
     wait: false
-    with: { group: "${params.group}", cap: "${steps.sizes.desired}", earlier: "${steps.sizes.most}", region: "${params.region}" }
+    with: { group: "${params.group}", cap: "${steps.sizes.desired}", earlier: "${steps.sizes.most}" }
     on-failure: continue
   - id: capped
     action: aws.call
-    with: { service: autoscaling, operation: DescribeAutoScalingGroups, region: "${params.region}",
+    with: { service: autoscaling, operation: DescribeAutoScalingGroups,
             params: { autoScalingGroupNames: ["${params.group}"] } }
     keep: { most: "result.autoScalingGroups.map(g, g.maxSize)" }
     until: result.most == [steps.sizes.desired]

@@ -9,9 +9,10 @@ summary: >-
   for each request. Reservations for services other than EC2, exchanges and sales need manual work.
 symptoms: [Savings Plan expires, Reserved Instances (RI) have ended and On-Demand cost rises, commitment has a low utilization]
 target: account
+region: ${params.region}
 lock: commitments
 premise:                                  # checked again after approval; if false, the run ends
-  - commitment-undecided: { within: "${params.within}", region: "${params.region}" }
+  - commitment-undecided: { within: "${params.within}" }
 parameters:
   within: { type: duration, default: 30d, min: 1d, max: 365d, description: Review commitments that expire within this time }
   region: { type: string, default: "", max: 30, description: Of Reserved Instances; empty for the target's region }
@@ -24,7 +25,7 @@ triggers:
     start: propose
 
 preflight:
-  - { id: it, run: commitment-state, with: { within: "${params.within}", region: "${params.region}" } }
+  - { id: it, run: commitment-state, with: { within: "${params.within}" } }
   - set: { from: 'string(run.started - duration("720h")).substring(0, 10)', to: "string(run.started).substring(0, 10)" }
   - on-failure: continue                  # Cost Explorer refuses where there is no such commitment
     steps:
@@ -71,7 +72,7 @@ act:
         choice: { type: string, choices: [renewed, let-end], description: The action that you took }
         proof: { type: string, max: 300, description: A ticket or URL with the reasons }
       within: 7d
-  - { id: after, run: commitment-state, with: { within: "${params.within}", region: "${params.region}" } }
+  - { id: after, run: commitment-state, with: { within: "${params.within}" } }
   - id: bought
     assert: steps.decision.choice != "renewed" || steps.after.fresh > 0
     message: This account has no commitment that is queued or was bought in the last week. Check the purchase, and start again.
@@ -98,17 +99,17 @@ act:
         title: Tag the Reserved Instances
         when: size(steps.it.reserved) > 0
         action: aws.call
-        with: { service: ec2, operation: CreateTags, region: "${params.region}",
+        with: { service: ec2, operation: CreateTags,
                 params: { resources: "${steps.it.reserved}", tags: [{ key: "tasuki:decided", value: "${steps.decision.choice}" }] } }
         undo:
           - id: untagReserved
             title: Remove the tag of the Reserved Instances
             action: aws.call
-            with: { service: ec2, operation: DeleteTags, region: "${params.region}",
+            with: { service: ec2, operation: DeleteTags,
                     params: { resources: "${steps.it.reserved}", tags: [{ key: "tasuki:decided" }] } }
 
 verify:
-  - { id: recorded, run: commitment-state, with: { within: "${params.within}", region: "${params.region}" } }
+  - { id: recorded, run: commitment-state, with: { within: "${params.within}" } }
   - id: decided
     finish:
       outcome: done

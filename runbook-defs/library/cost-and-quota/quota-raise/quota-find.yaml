@@ -1,6 +1,7 @@
 block: quota-find
 title: Find one quota of a service
 summary: Ends the run as handed-over unless exactly one fits.
+region: ${params.region}
 parameters:
   service: { type: string, description: The service's code in Service Quotas }
   quota: { type: string, description: "Its code, or a part of its name" }
@@ -9,7 +10,7 @@ parameters:
 steps:
   - id: quotas
     action: aws.call
-    with: { service: service-quotas, operation: ListServiceQuotas, region: "${params.region}", limit: 5000,
+    with: { service: service-quotas, operation: ListServiceQuotas, limit: 5000,
             params: { serviceCode: "${params.service}", maxResults: 100,
                       quotaCode: "${optional.ofNonZeroValue(params.quota.startsWith('L-') ? params.quota : '')}" } }
     keep:
@@ -31,7 +32,7 @@ steps:
   - id: defaults                          # the first list leaves out the quotas that have only a default
     when: size(steps.quotas.found.orValue([])) == 0
     action: aws.call
-    with: { service: service-quotas, operation: ListAWSDefaultServiceQuotas, region: "${params.region}", limit: 5000, complete: true,
+    with: { service: service-quotas, operation: ListAWSDefaultServiceQuotas, limit: 5000, complete: true,
             params: { serviceCode: "${params.service}", maxResults: 100 } }
     keep:
       found: >-
@@ -44,7 +45,7 @@ steps:
     steps:
       - id: services
         action: aws.call
-        with: { service: service-quotas, operation: ListServices, region: "${params.region}", limit: 1000, complete: true,
+        with: { service: service-quotas, operation: ListServices, limit: 1000, complete: true,
                 params: { maxResults: 100 } }
         keep:
           alike: >-

@@ -13,8 +13,9 @@ symptoms:
   - new instances cannot be launched because of the vCPU limit
   - maximum number of addresses or other resources is reached
 target: account
+region: ${params.region}
 premise:                                  # checked again after approval; if false, the run ends
-  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+  - alarm-fires: { alarm: "${params.alarm}" }
 parameters:
   service: { type: string, default: ec2, pattern: "[-a-z0-9]{1,63}", description: The service's code in Service Quotas }
   quota: { type: string, default: "", max: 200, description: "Its code such as L-1216C47A, or a part of its name" }
@@ -42,17 +43,17 @@ triggers:
 preflight:
   - id: find
     run: quota-find
-    with: { service: "${params.service}", quota: "${params.quota}", usage: "${params.usage}", region: "${params.region}" }
+    with: { service: "${params.service}", quota: "${params.quota}", usage: "${params.usage}" }
   - set: { quota: steps.find.quota }
   - id: used
     when: vars.quota.usageMetric.metricName != ""
     action: aws.metric
     with: { namespace: "${vars.quota.usageMetric.metricNamespace}", metric: "${vars.quota.usageMetric.metricName}",
-            dimensions: "${vars.quota.usageMetric.metricDimensions}", window: 1h, region: "${params.region}",
+            dimensions: "${vars.quota.usageMetric.metricDimensions}", window: 1h,
             statistic: "${listed(vars.quota.usageMetric.metricStatisticRecommendation, 'Maximum')}" }
   - id: requests
     action: aws.call
-    with: { service: service-quotas, operation: ListRequestedServiceQuotaChangeHistoryByQuota, limit: 1000, complete: true, region: "${params.region}",
+    with: { service: service-quotas, operation: ListRequestedServiceQuotaChangeHistoryByQuota, limit: 1000, complete: true,
             params: { serviceCode: "${params.service}", quotaCode: "${vars.quota.quotaCode}" } }
     evidence: Earlier requests for this quota
     keep: { open: 'result.requestedQuotas.filter(r, r.status in ["PENDING", "CASE_OPENED"]).map(r, r.id)' }
@@ -92,7 +93,7 @@ act:
     lock: quota/${vars.quota.quotaCode}
     risk: disruptive                      # so the run goes on when the alarm ends
     action: aws.call
-    with: { service: service-quotas, operation: RequestServiceQuotaIncrease, region: "${params.region}",
+    with: { service: service-quotas, operation: RequestServiceQuotaIncrease,
             params: { serviceCode: "${params.service}", quotaCode: "${vars.quota.quotaCode}",
                       desiredValue: "${double(vars.desired)}" } }
     keep: { id: result.requestedQuota.id }
@@ -102,7 +103,7 @@ verify:
   - id: decided
     title: AWS has decided
     action: aws.call
-    with: { service: service-quotas, operation: GetRequestedServiceQuotaChange, region: "${params.region}",
+    with: { service: service-quotas, operation: GetRequestedServiceQuotaChange,
             params: { requestId: "${steps.request.id.orValue(steps.requests.open.join(''))}" } }
     keep: { status: result.requestedQuota.status, ticket: result.requestedQuota.caseId }
     until: '!(result.status in ["PENDING", "CASE_OPENED"])'
@@ -113,7 +114,7 @@ verify:
     title: The quota is higher
     when: steps.decided.status in ["APPROVED", "CASE_CLOSED"]
     action: aws.call
-    with: { service: service-quotas, operation: GetServiceQuota, region: "${params.region}",
+    with: { service: service-quotas, operation: GetServiceQuota,
             params: { serviceCode: "${params.service}", quotaCode: "${vars.quota.quotaCode}" } }
     keep: { value: int(result.quota.value) }
     until: result.value > vars.value

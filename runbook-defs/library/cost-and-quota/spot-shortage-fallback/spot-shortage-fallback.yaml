@@ -12,9 +12,10 @@ symptoms:
   - Spot instances are interrupted and not replaced
   - Karpenter reports insufficient capacity
 target: account
+region: ${params.region}
 temporary: '${params.nodePool.hasValue() ? "" : "On-Demand instead of Spot in an Auto Scaling group"}'
 premise:                                  # checked again after approval; if false, the run ends
-  - spot-still-short: { group: "${params.group}", region: "${params.region}" }
+  - spot-still-short: { group: "${params.group}" }
 parameters:
   group: { type: string, default: "", max: 255, description: The Auto Scaling group }
   keepFor: { type: duration, default: 12h, min: 5s, max: 7d, description: How long it launches On-Demand }
@@ -40,8 +41,8 @@ steps:
     with: { name: "${params.nodePool.value()}" }
 
   # Check the group.
-  - { id: group, run: group-state, with: { group: "${params.group}", region: "${params.region}" } }
-  - { id: launch, run: group-launch-error, with: { group: "${params.group}", region: "${params.region}" } }
+  - { id: group, run: group-state, with: { group: "${params.group}" } }
+  - { id: launch, run: group-launch-error, with: { group: "${params.group}" } }
   - set: { missing: steps.group.desired - steps.group.serving }
   - when: vars.missing <= 0
     finish: { outcome: no-action, message: "${params.group} has all the instances that it wants." }
@@ -84,17 +85,17 @@ steps:
       - id: onDemand
         title: Set the share of On-Demand to 100 %
         action: aws.call
-        with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",
+        with: { service: autoscaling, operation: UpdateAutoScalingGroup,
                 params: { autoScalingGroupName: "${params.group}",
                           mixedInstancesPolicy: { instancesDistribution: { onDemandPercentageAboveBaseCapacity: 100 } } } }
         undo: { none: The share is restored however the run ends. }
-      - { id: full, run: group-fills, with: { group: "${params.group}", region: "${params.region}" } }
+      - { id: full, run: group-fills, with: { group: "${params.group}" } }
       - wait: ${params.keepFor}
     finally:
       - id: spotAgain
         title: Launch Spot again
         action: aws.call
-        with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",
+        with: { service: autoscaling, operation: UpdateAutoScalingGroup,
                 params: { autoScalingGroupName: "${params.group}", mixedInstancesPolicy: { instancesDistribution: {
                           onDemandPercentageAboveBaseCapacity: "${steps.group.onDemand}" } } } }
   - finish:

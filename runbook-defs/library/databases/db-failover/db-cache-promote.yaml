@@ -4,6 +4,7 @@ summary: >-
   After approval, promotes the replica and ends the run. ElastiCache allows manual promotion only while automatic failover
   and Multi-AZ are off. So they are switched off first, and on again at the end, also after an undo.
 # Refuses: a group that is not available, has cluster mode on, or has no such replica.
+region: ${params.region}
 parameters:
   group: { type: name, description: Id of the replication group }
   failoverTarget: { type: string, formerly: heir, description: The failover target; empty for a replica in another zone }
@@ -11,13 +12,13 @@ parameters:
   lagMayBeUnknown: { type: bool, description: Accept that the lag is unknown }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
-  - { id: was, run: db-cache-state, with: { group: "${params.group}", heir: "${params.failoverTarget}", region: "${params.region}" } }
+  - { id: was, run: db-cache-state, with: { group: "${params.group}", heir: "${params.failoverTarget}" } }
   - set:
       failoverTarget: steps.was.heir
       lag: 'translated(steps.was.lagMillis < 0 ? "behind by an unknown time" : fill("about {0} ms behind", steps.was.lagMillis))'
   - id: history
     action: aws.call
-    with: { service: elasticache, operation: DescribeEvents, limit: 1000, complete: true, region: "${params.region}",
+    with: { service: elasticache, operation: DescribeEvents, limit: 1000, complete: true,
             params: { sourceIdentifier: "${params.group}", sourceType: replication-group, duration: 120 } }
     evidence: Events of ElastiCache in the last two hours
     keep: { last: 'max([""] + result.events.map(e, string(e.date) + " " + e.message))' }
@@ -49,7 +50,7 @@ steps:
     lock: database/${params.group}
     guards:
       - db-cache-has-heir:
-          { group: "${params.group}", primary: "${steps.was.primary}", heir: "${vars.failoverTarget}", region: "${params.region}",
+          { group: "${params.group}", primary: "${steps.was.primary}", heir: "${vars.failoverTarget}",
             maxLagMillis: "${params.maxLagMillis}", lagMayBeUnknown: "${params.lagMayBeUnknown}" }
     steps:
       - id: manual
@@ -59,13 +60,12 @@ steps:
         with:
           service: elasticache
           operation: ModifyReplicationGroup
-          region: ${params.region}
           params: { replicationGroupId: "${params.group}", automaticFailoverEnabled: false, multiAZEnabled: false, applyImmediately: true }
         undo: { none: It is always switched on again at the end. }
       - id: isManual
         title: Automatic failover is off
         action: aws.call
-        with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
+        with: { service: elasticache, operation: DescribeReplicationGroups,
                 params: { replicationGroupId: "${params.group}" } }
         until: result.replicationGroups.exists(g, g.status == "available" && g.automaticFailover == "disabled")
         status: >-
@@ -79,13 +79,12 @@ steps:
         with:
           service: elasticache
           operation: ModifyReplicationGroup
-          region: ${params.region}
           params: { replicationGroupId: "${params.group}", primaryClusterId: "${vars.failoverTarget}", applyImmediately: true }
         undo: { none: "Failing back causes another outage, so it is a separate run." }
       - id: isPrimary
         title: ${vars.failoverTarget} is the primary
         action: aws.call
-        with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
+        with: { service: elasticache, operation: DescribeReplicationGroups,
                 params: { replicationGroupId: "${params.group}" } }
         keep:
           primaries: >-
@@ -100,7 +99,7 @@ steps:
         title: ElastiCache takes changes again
         when: '!(state.manual in ["skipped", "not-run"])'
         action: aws.call
-        with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
+        with: { service: elasticache, operation: DescribeReplicationGroups,
                 params: { replicationGroupId: "${params.group}" } }
         until: result.replicationGroups.exists(g, g.status == "available")
         status: the group is ${listed(result.replicationGroups.map(g, g.status), "-")}
@@ -113,13 +112,12 @@ steps:
         with:
           service: elasticache
           operation: ModifyReplicationGroup
-          region: ${params.region}
           params: { replicationGroupId: "${params.group}", automaticFailoverEnabled: true, multiAZEnabled: "${steps.was.multiAz}",
                     applyImmediately: true }
   - id: isAutomatic
     title: Automatic failover is as before
     action: aws.call
-    with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
+    with: { service: elasticache, operation: DescribeReplicationGroups,
             params: { replicationGroupId: "${params.group}" } }
     until: result.replicationGroups.exists(g, g.status == "available" && (g.automaticFailover == "enabled") == steps.was.automatic)
     status: >-

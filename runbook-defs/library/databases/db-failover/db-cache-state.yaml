@@ -1,5 +1,6 @@
 block: db-cache-state
 title: Find the primary of an ElastiCache group and its failover target
+region: ${params.region}
 parameters:
   group: { type: name, description: Id of the replication group }
   failoverTarget: { type: string, formerly: heir, description: The failover target; empty for a replica in another zone }
@@ -7,7 +8,7 @@ parameters:
 steps:
   - id: group
     action: aws.call
-    with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
+    with: { service: elasticache, operation: DescribeReplicationGroups,
             params: { replicationGroupId: "${params.group}" } }
     keep:
       status: result.replicationGroups[0].status
@@ -25,7 +26,7 @@ steps:
   - id: delay
     when: vars.failoverTarget != ""
     action: aws.metric
-    with: { namespace: AWS/ElastiCache, metric: ReplicationLag, statistic: Maximum, region: "${params.region}",
+    with: { namespace: AWS/ElastiCache, metric: ReplicationLag, statistic: Maximum,
             dimensions: { CacheClusterId: "${vars.failoverTarget}" } }
     keep: { millis: "result.found ? int(result.value * 1000.0) : -1" }
 outputs:

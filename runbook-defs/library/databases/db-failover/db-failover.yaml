@@ -14,8 +14,9 @@ symptoms: [database does not answer, writer hangs, database connections time out
 # Refuses: a database that is starting or being created; one whose replica would have the same problem; a member that only
 #          reads; a database without an available replica. It ends without a change if RDS is failing over already.
 target: account
+region: ${params.region}
 premise:                                  # checked again after approval; if false, the run ends
-  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+  - alarm-fires: { alarm: "${params.alarm}" }
 parameters:
   database: { type: name, description: Its identifier in AWS }
   kind: { type: string, default: cluster, choices: [cluster, instance, global, elasticache, memorydb], description: The kind of database }
@@ -58,16 +59,16 @@ steps:                                    # a false assert undoes and ends the r
     title: Move the global database to another region after approval, and end the run
     when: params.kind == "global"
     run: db-region-switch
-    with: { database: "${params.database}", allowDataLoss: "${params.allowDataLoss}", region: "${params.region}" }
+    with: { database: "${params.database}", allowDataLoss: "${params.allowDataLoss}" }
   - id: cache                             # needs approval, and ends the run
     when: params.kind == "elasticache"
     run: db-cache-promote
     with: { group: "${params.database}", heir: "${params.failoverTarget}", maxLagMillis: "${params.maxLagMillis}",
-            lagMayBeUnknown: "${'unknown-lag' in params.despite}", region: "${params.region}" }
+            lagMayBeUnknown: "${'unknown-lag' in params.despite}" }
   - id: memory                            # ends the run
     when: params.kind == "memorydb"
     run: db-memory-await
-    with: { cluster: "${params.database}", region: "${params.region}" }
+    with: { cluster: "${params.database}" }
 
   # Diagnose.
   - id: despiteKnown
@@ -77,7 +78,7 @@ steps:                                    # a false assert undoes and ends the r
   - id: db
     action: aws.rds.database
     with: { database: "${params.database}", isCluster: "${params.kind == 'cluster'}", failoverTarget: "${params.failoverTarget}",
-            maxBackupAge: "${limits.maxBackupAge}", region: "${params.region}" }
+            maxBackupAge: "${limits.maxBackupAge}" }
   - set:
       failoverTarget: steps.db.failoverTarget
       risks: steps.db.risks.filter(risk, !(risk in params.despite))    # those that were not accepted
@@ -86,7 +87,7 @@ steps:                                    # a false assert undoes and ends the r
       notUpYet: '[steps.db.status, steps.db.writerStatus].filter(status, status in ["starting", "creating"])'
   - id: events
     action: aws.call
-    with: { service: rds, operation: DescribeEvents, limit: 1000, complete: true, region: "${params.region}",
+    with: { service: rds, operation: DescribeEvents, limit: 1000, complete: true,
             params: { sourceIdentifier: "${steps.db.name}", duration: 120,
                       sourceType: '${steps.db.isCluster ? "db-cluster" : "db-instance"}' } }
     evidence: Events of RDS in the last two hours
@@ -141,7 +142,7 @@ steps:                                    # a false assert undoes and ends the r
     lock: database/${steps.db.name}
     guards:
       - db-has-heir: { database: "${steps.db.name}", isCluster: "${steps.db.isCluster}", writer: "${steps.db.writer}",
-                       heir: "${vars.failoverTarget}", maxLagMillis: "${params.maxLagMillis}", region: "${params.region}",
+                       heir: "${vars.failoverTarget}", maxLagMillis: "${params.maxLagMillis}",
                        despite: "${params.despite}" }
     steps:
       - when: steps.db.isCluster
@@ -149,14 +150,14 @@ steps:                                    # a false assert undoes and ends the r
           - id: promote
             title: Fail over the cluster ${steps.db.name}
             action: aws.call
-            with: { service: rds, operation: FailoverDBCluster, region: "${params.region}",
+            with: { service: rds, operation: FailoverDBCluster,
                     params: { dbClusterIdentifier: "${steps.db.name}",
                               targetDBInstanceIdentifier: "${vars.rdsChooses ? optional.none() : optional.of(vars.failoverTarget)}" } }
             undo: { none: "Failing back causes another outage, so it is a separate run." }
           - id: promoted
             title: Another member is the writer, and ${steps.db.writer} is a reader
             action: aws.call
-            with: { service: rds, operation: DescribeDBClusters, region: "${params.region}",
+            with: { service: rds, operation: DescribeDBClusters,
                     params: { dbClusterIdentifier: "${steps.db.name}" } }
             keep:
               status: result.dbClusters[0].status
@@ -172,13 +173,13 @@ steps:                                    # a false assert undoes and ends the r
           - id: reboot
             title: Reboot ${steps.db.name} onto its standby
             action: aws.call
-            with: { service: rds, operation: RebootDBInstance, region: "${params.region}",
+            with: { service: rds, operation: RebootDBInstance,
                     params: { dbInstanceIdentifier: "${steps.db.name}", forceFailover: true } }
             undo: { none: "Failing back causes another outage, so it is a separate run." }
           - id: moved                     # RDS shows the new zone some minutes late
             title: ${steps.db.name} is available outside ${steps.db.writer}
             action: aws.call
-            with: { service: rds, operation: DescribeDBInstances, region: "${params.region}",
+            with: { service: rds, operation: DescribeDBInstances,
                     params: { dbInstanceIdentifier: "${steps.db.name}" } }
             keep: { status: "result.dbInstances[0].dbInstanceStatus", zone: "result.dbInstances[0].availabilityZone" }
             until: result.status in vars.serving && result.zone != steps.db.writer
@@ -196,7 +197,7 @@ steps:                                    # a false assert undoes and ends the r
     title: The alarm is OK again
     when: params.alarm != "" && params.database == steps.db.name    # one on the old writer says nothing now
     action: aws.call
-    with: { service: cloudwatch, operation: DescribeAlarms, region: "${params.region}",
+    with: { service: cloudwatch, operation: DescribeAlarms,
             params: { alarmNames: ["${params.alarm}"], alarmTypes: [MetricAlarm, CompositeAlarm] } }
     keep: { states: "result.metricAlarms.map(a, a.stateValue) + result.compositeAlarms.map(a, a.stateValue)" }
     until: result.states == ["OK"]

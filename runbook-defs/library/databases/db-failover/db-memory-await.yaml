@@ -3,13 +3,14 @@ title: Wait while MemoryDB fails over
 summary: >-
   Ends the run. MemoryDB offers only a test API to start a failover, which AWS limits and may block in a large event. So
   only a drill uses it, on the first shard.
+region: ${params.region}
 parameters:
   cluster: { type: name, description: Its name }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: shards
     action: aws.call
-    with: { service: memorydb, operation: DescribeClusters, region: "${params.region}",
+    with: { service: memorydb, operation: DescribeClusters,
             params: { clusterName: "${params.cluster}", showShardDetails: true } }
     evidence: The shards before any failover
     keep:
@@ -34,13 +35,13 @@ steps:
     gate: Fail the shard ${steps.shards.first} of ${params.cluster} over for the drill? Its connections break.
     lock: database/${params.cluster}
     action: aws.call
-    with: { service: memorydb, operation: FailoverShard, region: "${params.region}",
+    with: { service: memorydb, operation: FailoverShard,
             params: { clusterName: "${params.cluster}", shardName: "${steps.shards.first}" } }
     undo: { none: "Failing back causes another outage, so it is a separate run." }
   - id: whole
     title: All nodes stay available
     action: aws.call
-    with: { service: memorydb, operation: DescribeClusters, region: "${params.region}",
+    with: { service: memorydb, operation: DescribeClusters,
             params: { clusterName: "${params.cluster}", showShardDetails: true } }
     keep:
       healthy: result.clusters.exists(c, c.status == "available" && c.shards.all(s, s.nodes.all(n, n.status == "available")))

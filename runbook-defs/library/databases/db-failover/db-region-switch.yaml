@@ -2,6 +2,7 @@ block: db-region-switch
 title: Move the writer of an Aurora global database to another region
 summary: After approval, switches regions and ends the run. Give the region that takes over, since the other one may be down.
 # Refuses: a database that is being created, is switching already, or has no secondary cluster in that region.
+region: ${params.region}
 parameters:
   database: { type: name, description: The global cluster }
   allowDataLoss: { type: bool, description: Do not wait for the old primary }
@@ -9,7 +10,7 @@ parameters:
 steps:
   - id: regions
     action: aws.call
-    with: { service: rds, operation: DescribeGlobalClusters, region: "${params.region}",
+    with: { service: rds, operation: DescribeGlobalClusters,
             params: { globalClusterIdentifier: "${params.database}" } }
     evidence: The members before the switch
     keep:
@@ -28,7 +29,7 @@ steps:
     message: ${params.database} is still ${steps.regions.status}. A switch does not help; wait until it is available.
   - id: behind
     action: aws.metric
-    with: { namespace: AWS/RDS, metric: AuroraGlobalDBReplicationLag, statistic: Maximum, region: "${params.region}",
+    with: { namespace: AWS/RDS, metric: AuroraGlobalDBReplicationLag, statistic: Maximum,
             dimensions: { DBClusterIdentifier: "${steps.regions.failoverTarget.split(':')[6]}" } }
     keep: { millis: 'result.found ? string(int(result.value)) + " ms" : ""' }
   - id: finding
@@ -59,7 +60,6 @@ steps:
         with:
           service: rds
           operation: FailoverGlobalCluster
-          region: ${params.region}
           params:
             globalClusterIdentifier: ${params.database}
             targetDbClusterIdentifier: ${steps.regions.failoverTarget}
@@ -67,7 +67,7 @@ steps:
         undo: { none: Writes that were not replicated are lost. }
       - id: switched
         action: aws.call
-        with: { service: rds, operation: DescribeGlobalClusters, region: "${params.region}",
+        with: { service: rds, operation: DescribeGlobalClusters,
                 params: { globalClusterIdentifier: "${params.database}" } }
         evidence: The members after the switch
         keep:

@@ -14,9 +14,10 @@ symptoms:
   - database CPU is at 100 %
   - replica lag grows
 target: account
+region: ${params.region}
 lock: database/${params.database}
 premise:
-  - db-storage-short: { database: "${params.database}", metric: "${params.metric}", region: "${params.region}" }
+  - db-storage-short: { database: "${params.database}", metric: "${params.metric}" }
 parameters:
   database: { type: name, description: The identifier of the DB instance or DB cluster }
   metric: { type: string, default: "", max: 255, description: The CloudWatch metric that raised the alarm }
@@ -43,7 +44,7 @@ preflight:
   - id: db
     title: Find what the database is short of
     action: aws.rds.diagnose
-    with: { database: "${params.database}", metric: "${params.metric}", growPercent: "${params.percent}", region: "${params.region}" }
+    with: { database: "${params.database}", metric: "${params.metric}", growPercent: "${params.percent}" }
 
 decide:
   - id: database
@@ -62,7 +63,7 @@ decide:
 protect:
   - id: before
     action: aws.call
-    with: { service: rds, operation: DescribeDBInstances, region: "${params.region}", params: { dbInstanceIdentifier: "${steps.db.instance}" } }
+    with: { service: rds, operation: DescribeDBInstances, params: { dbInstanceIdentifier: "${steps.db.instance}" } }
     keep: { count: size(result.dbInstances) }
     evidence: The DB instance before its storage grows
 
@@ -73,13 +74,12 @@ act:
       Grow the storage of ${steps.db.instance} from ${vars.size.from} to ${vars.size.to} GiB? It stays available, but the storage can
       never shrink, and RDS may refuse another change for six hours. ${steps.db.finding.en}
     guards:                               # applyImmediately would also apply a change that became pending meanwhile
-      - db-storage-short: { database: "${steps.db.instance}", metric: "${params.metric}", size: "${vars.size.from}", region: "${params.region}" }
+      - db-storage-short: { database: "${steps.db.instance}", metric: "${params.metric}", size: "${vars.size.from}" }
     risk: irreversible
     action: aws.call
     with:
       service: rds
       operation: ModifyDBInstance
-      region: ${params.region}
       params:
         dbInstanceIdentifier: ${steps.db.instance}
         allocatedStorage: ${vars.size.to}
@@ -88,7 +88,7 @@ act:
         applyImmediately: true
     probe:
       action: aws.call
-      with: { service: rds, operation: DescribeDBInstances, region: "${params.region}", params: { dbInstanceIdentifier: "${steps.db.instance}" } }
+      with: { service: rds, operation: DescribeDBInstances, params: { dbInstanceIdentifier: "${steps.db.instance}" } }
       happened: result.dbInstances.exists(i, max([i.allocatedStorage, i.pendingModifiedValues.allocatedStorage]) >= vars.size.to)
     undo: { none: RDS cannot shrink storage. }
 
@@ -96,7 +96,7 @@ verify:
   - id: grown
     title: RDS has applied the new size
     action: aws.call
-    with: { service: rds, operation: DescribeDBInstances, region: "${params.region}", params: { dbInstanceIdentifier: "${steps.db.instance}" } }
+    with: { service: rds, operation: DescribeDBInstances, params: { dbInstanceIdentifier: "${steps.db.instance}" } }
     keep:
       size: result.dbInstances[0].allocatedStorage
       status: result.dbInstances[0].dbInstanceStatus
@@ -106,7 +106,7 @@ verify:
   - id: free
     title: CloudWatch shows the free space
     action: aws.metric
-    with: { namespace: AWS/RDS, metric: FreeStorageSpace, dimensions: { DBInstanceIdentifier: "${steps.db.instance}" }, region: "${params.region}" }
+    with: { namespace: AWS/RDS, metric: FreeStorageSpace, dimensions: { DBInstanceIdentifier: "${steps.db.instance}" } }
     keep: { found: result.found, gib: int(result.value / quantity("1Gi")) }
     until: result.found && result.gib * 2 >= vars.size.to - vars.size.from
     status: '${result.found ? fill("{0} GiB are free", result.gib) : "CloudWatch has no value"}'

@@ -1,6 +1,7 @@
 block: cache-scale-up
 title: Move an ElastiCache replication group to the next node size after approval
 summary: Ends the run in diagnose mode, and if larger nodes would not help.
+region: ${params.region}
 parameters:
   node: { type: string, description: One of its nodes }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
@@ -10,7 +11,7 @@ limits:
 steps:
   - id: node
     action: aws.call
-    with: { service: elasticache, operation: DescribeCacheClusters, region: "${params.region}",
+    with: { service: elasticache, operation: DescribeCacheClusters,
             params: { cacheClusterId: "${params.node}" } }
     evidence: The node before its change
     keep:
@@ -22,13 +23,13 @@ steps:
   - id: memory
     action: aws.metric
     with: { namespace: AWS/ElastiCache, metric: DatabaseMemoryUsagePercentage, statistic: Maximum,
-            dimensions: { CacheClusterId: "${params.node}" }, region: "${params.region}" }
+            dimensions: { CacheClusterId: "${params.node}" } }
   - set:
       family: steps.node.size.substring(0, steps.node.size.lastIndexOf(".") + 1)    # such as "cache.r7g."
       ascending: '["small", "medium", "large", "xlarge", "2xlarge", "4xlarge", "8xlarge", "12xlarge", "16xlarge", "24xlarge"]'
   - id: sizes
     action: aws.call
-    with: { service: elasticache, operation: ListAllowedNodeTypeModifications, region: "${params.region}",
+    with: { service: elasticache, operation: ListAllowedNodeTypeModifications,
             params: { replicationGroupId: "${steps.node.group}" } }
     keep:                                 # the smallest larger one of the same family
       next: vars.ascending.map(name, vars.family + name).filter(name, name in result.scaleUpModifications)[?0].orValue("")
@@ -67,14 +68,14 @@ steps:
       applies pending changes too, and breaks connections for some seconds.
     lock: cache/${steps.node.group}
     action: aws.call
-    with: { service: elasticache, operation: ModifyReplicationGroup, region: "${params.region}",
+    with: { service: elasticache, operation: ModifyReplicationGroup,
             params: { replicationGroupId: "${steps.node.group}", cacheNodeType: "${steps.sizes.next}",
                       applyImmediately: true } }
     undo: { none: The data may no longer fit into smaller nodes. }
   - id: enlarged
     title: The new nodes serve
     action: aws.call
-    with: { service: elasticache, operation: DescribeReplicationGroups, region: "${params.region}",
+    with: { service: elasticache, operation: DescribeReplicationGroups,
             params: { replicationGroupId: "${steps.node.group}" } }
     keep:
       ready: result.replicationGroups.exists(g, g.status == "available" && g.cacheNodeType == steps.sizes.next)

@@ -19,8 +19,9 @@ symptoms:
 #          hot, the table is on demand or at maxUnits, or the cache has memory left, no data or no larger size. It ends if the
 #          table is not throttled.
 target: account
+region: ${params.region}
 premise:                                  # checked again after approval; if false, the run ends
-  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+  - alarm-fires: { alarm: "${params.alarm}" }
 parameters:
   table: { type: string, default: "", max: 255, description: The DynamoDB table }
   index: { type: string, default: "", max: 255, description: Its global secondary index if that is throttled }
@@ -48,13 +49,13 @@ steps:
     title: Check the table, and double its capacity after approval
     when: params.table != ""
     run: table-capacity-double
-    with: { table: "${params.table}", index: "${params.index}", maxUnits: "${params.maxUnits}", region: "${params.region}" }
+    with: { table: "${params.table}", index: "${params.index}", maxUnits: "${params.maxUnits}" }
   - id: cache
     title: Check the cache, and scale up its nodes after approval
     when: params.cacheNode != ""
     run: cache-scale-up
-    with: { node: "${params.cacheNode}", region: "${params.region}" }
-  - { id: calm, run: alarm-calms, with: { alarm: "${params.alarm}", region: "${params.region}" } }
+    with: { node: "${params.cacheNode}" }
+  - { id: calm, run: alarm-calms, with: { alarm: "${params.alarm}" } }
   - finish:
       outcome: done
       message: >-

@@ -1,6 +1,7 @@
 block: table-capacity-double
 title: Double the read or write capacity of a table or index after approval
 summary: Ends the run in diagnose mode, and if more capacity would not help.
+region: ${params.region}
 parameters:
   table: { type: string, description: Its name }
   index: { type: string, description: A global secondary index; empty for the table }
@@ -8,7 +9,7 @@ parameters:
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - { id: load, run: table-throttles,
-      with: { table: "${params.table}", index: "${params.index}", region: "${params.region}" } }
+      with: { table: "${params.table}", index: "${params.index}" } }
   - set:
       name: 'params.table + (params.index == "" ? "" : "/index/" + params.index)'
       dimension: '"dynamodb:" + (params.index == "" ? "table:" : "index:") + steps.load.side + "CapacityUnits"'
@@ -50,7 +51,7 @@ steps:
         Raise that, or slow the callers down.
   - id: scaling
     action: aws.call
-    with: { service: application-autoscaling, operation: DescribeScalableTargets, region: "${params.region}",
+    with: { service: application-autoscaling, operation: DescribeScalableTargets,
             params: { serviceNamespace: dynamodb, resourceIds: ["table/${vars.name}"],
                       scalableDimension: "${vars.dimension}" } }
     keep: { range: "flatten(result.scalableTargets.map(t, [t.minCapacity, t.maxCapacity]))" }
@@ -83,7 +84,7 @@ steps:
         title: Raise the minimum of its auto scaling
         when: size(steps.scaling.range) > 0
         action: aws.call
-        with: { service: application-autoscaling, operation: RegisterScalableTarget, region: "${params.region}",
+        with: { service: application-autoscaling, operation: RegisterScalableTarget,
                 params: { serviceNamespace: dynamodb, resourceId: "table/${vars.name}",
                           scalableDimension: "${vars.dimension}",
                           minCapacity: "${vars.raised}", maxCapacity: "${max(steps.scaling.range + [vars.raised])}" } }
@@ -91,7 +92,7 @@ steps:
           - id: scaledBack
             title: Set its auto scaling back
             action: aws.call
-            with: { service: application-autoscaling, operation: RegisterScalableTarget, region: "${params.region}",
+            with: { service: application-autoscaling, operation: RegisterScalableTarget,
                     params: { serviceNamespace: dynamodb, resourceId: "table/${vars.name}",
                               scalableDimension: "${vars.dimension}",
                               minCapacity: "${steps.scaling.range[0]}", maxCapacity: "${steps.scaling.range[1]}" } }
@@ -99,35 +100,35 @@ steps:
         title: Set the units of the table
         when: size(steps.scaling.range) == 0 && params.index == ""
         action: aws.call
-        with: { service: dynamodb, operation: UpdateTable, region: "${params.region}",
+        with: { service: dynamodb, operation: UpdateTable,
                 params: { tableName: "${params.table}",
                           provisionedThroughput: { readCapacityUnits: "${vars.reads}", writeCapacityUnits: "${vars.writes}" } } }
         undo:
           - id: tableBack
             title: Set the units of the table back
             action: aws.call
-            with: { service: dynamodb, operation: UpdateTable, region: "${params.region}",
+            with: { service: dynamodb, operation: UpdateTable,
                     params: { tableName: "${params.table}", provisionedThroughput: {
                               readCapacityUnits: "${steps.load.reads}", writeCapacityUnits: "${steps.load.writes}" } } }
       - id: ofIndex
         title: Set the units of the index
         when: size(steps.scaling.range) == 0 && params.index != ""
         action: aws.call
-        with: { service: dynamodb, operation: UpdateTable, region: "${params.region}",
+        with: { service: dynamodb, operation: UpdateTable,
                 params: { tableName: "${params.table}", globalSecondaryIndexUpdates: [ { update: { indexName: "${params.index}",
                           provisionedThroughput: { readCapacityUnits: "${vars.reads}", writeCapacityUnits: "${vars.writes}" } } } ] } }
         undo:
           - id: indexBack
             title: Set the units of the index back
             action: aws.call
-            with: { service: dynamodb, operation: UpdateTable, region: "${params.region}",
+            with: { service: dynamodb, operation: UpdateTable,
                     params: { tableName: "${params.table}", globalSecondaryIndexUpdates: [ { update: {
                               indexName: "${params.index}", provisionedThroughput: {
                               readCapacityUnits: "${steps.load.reads}", writeCapacityUnits: "${steps.load.writes}" } } } ] } }
   - id: raisedUnits
     title: The new capacity is active
     action: aws.call
-    with: { service: dynamodb, operation: DescribeTable, region: "${params.region}",
+    with: { service: dynamodb, operation: DescribeTable,
             params: { tableName: "${params.table}" } }
     keep:
       reads: >-                           # of the index, or else of the table

@@ -1,5 +1,6 @@
 block: table-throttles
 title: Read the throttling and capacity of a table or index
+region: ${params.region}
 parameters:
   table: { type: string, description: Its name }
   index: { type: string, description: A global secondary index; empty for the table }
@@ -7,7 +8,7 @@ parameters:
 steps:
   - id: described
     action: aws.call
-    with: { service: dynamodb, operation: DescribeTable, region: "${params.region}",
+    with: { service: dynamodb, operation: DescribeTable,
             params: { tableName: "${params.table}" } }
     evidence: The table before its change
     keep:
@@ -25,17 +26,15 @@ steps:
         params.index == "" ? {"TableName": params.table} : {"TableName": params.table, "GlobalSecondaryIndexName": params.index}
   - id: reads
     action: aws.metric
-    with: { namespace: AWS/DynamoDB, metric: ReadThrottleEvents, statistic: Sum, dimensions: "${vars.dimensions}",
-            region: "${params.region}" }
+    with: { namespace: AWS/DynamoDB, metric: ReadThrottleEvents, statistic: Sum, dimensions: "${vars.dimensions}" }
   - id: writes
     action: aws.metric
-    with: { namespace: AWS/DynamoDB, metric: WriteThrottleEvents, statistic: Sum, dimensions: "${vars.dimensions}",
-            region: "${params.region}" }
+    with: { namespace: AWS/DynamoDB, metric: WriteThrottleEvents, statistic: Sum, dimensions: "${vars.dimensions}" }
   - set: { side: 'steps.reads.sum > steps.writes.sum ? "Read" : "Write"' }
   - id: partition                         # those that one partition refused, whatever the table has
     action: aws.metric
     with: { namespace: AWS/DynamoDB, metric: "${vars.side}KeyRangeThroughputThrottleEvents", statistic: Sum,
-            dimensions: "${vars.dimensions}", region: "${params.region}" }
+            dimensions: "${vars.dimensions}" }
 outputs:                                  # DynamoDB has data for these metrics only while it throttles
   side: vars.side
   count: 'steps.reads.found || steps.writes.found ? int(max([steps.reads.sum, steps.writes.sum])) : 0'    # in 15 minutes

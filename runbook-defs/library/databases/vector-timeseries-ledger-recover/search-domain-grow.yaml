@@ -1,6 +1,7 @@
 block: search-domain-grow
 title: Add storage to an OpenSearch domain after approval
 summary: Ends the run in diagnose mode, and if storage is not the cause.
+region: ${params.region}
 parameters:
   name: { type: string, description: Of the domain }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
@@ -10,7 +11,7 @@ limits:
 steps:
   - id: settings
     action: aws.call
-    with: { service: opensearch, operation: DescribeDomain, region: "${params.region}",
+    with: { service: opensearch, operation: DescribeDomain,
             params: { domainName: "${params.name}" } }
     evidence: The domain before its change
     keep:
@@ -21,13 +22,13 @@ steps:
       busy: result.domainStatus.processing || result.domainStatus.upgradeProcessing
   - id: health
     action: aws.call
-    with: { service: opensearch, operation: DescribeDomainHealth, region: "${params.region}",
+    with: { service: opensearch, operation: DescribeDomainHealth,
             params: { domainName: "${params.name}" } }
     keep: { colour: result.clusterHealth, unassigned: result.totalUnAssignedShards }
   - id: free                              # MiB on the fullest node
     action: aws.metric
     with: { namespace: AWS/ES, metric: FreeStorageSpace, statistic: Minimum,
-            dimensions: { DomainName: "${params.name}", ClientId: "${target.id}" }, region: "${params.region}" }
+            dimensions: { DomainName: "${params.name}", ClientId: "${target.id}" } }
   - set: { left: int(steps.free.value / 1024.0), gib: steps.settings.gib + steps.settings.gib / 2 }
   - when: "!steps.free.found || vars.left * 100 >= steps.settings.gib * limits.freeStoragePercent"
     finish:
@@ -63,7 +64,6 @@ steps:
     with:
       service: opensearch
       operation: UpdateDomainConfig
-      region: ${params.region}
       params:
         domainName: ${params.name}
         ebsOptions:                       # type and speed stay, or rise to the least of gp3, such as 3 IOPS for each new GiB
@@ -78,7 +78,7 @@ steps:
   - id: grown
     title: The domain has its new disks
     action: aws.call
-    with: { service: opensearch, operation: DescribeDomain, region: "${params.region}",
+    with: { service: opensearch, operation: DescribeDomain,
             params: { domainName: "${params.name}" } }
     keep:
       ready: '!result.domainStatus.processing && result.domainStatus.ebsOptions.volumeSize == vars.gib'

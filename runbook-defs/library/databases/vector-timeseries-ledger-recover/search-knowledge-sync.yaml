@@ -1,13 +1,14 @@
 block: search-knowledge-sync
 title: Resync a Bedrock knowledge base after approval
 summary: The vectors are generated from the documents, so the documents are their backup. Ends the run in diagnose mode.
+region: ${params.region}
 parameters:
   id: { type: string, description: Of the knowledge base }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: knowledge
     action: aws.call
-    with: { service: bedrock-agent, operation: GetKnowledgeBase, region: "${params.region}",
+    with: { service: bedrock-agent, operation: GetKnowledgeBase,
             params: { knowledgeBaseId: "${params.id}" } }
     evidence: The knowledge base
     keep: { status: result.knowledgeBase.status, reasons: result.knowledgeBase.failureReasons }
@@ -17,7 +18,7 @@ steps:
       role and its vector store.
   - id: sources
     action: aws.call
-    with: { service: bedrock-agent, operation: ListDataSources, complete: true, region: "${params.region}",
+    with: { service: bedrock-agent, operation: ListDataSources, complete: true,
             params: { knowledgeBaseId: "${params.id}" } }
     keep: { ids: "result.dataSourceSummaries.map(s, s.dataSourceId)", names: "result.dataSourceSummaries.map(s, s.name)" }
   - assert: size(steps.sources.ids) > 0
@@ -40,13 +41,13 @@ steps:
       - id: sync
         title: Sync ${source}
         action: aws.call
-        with: { service: bedrock-agent, operation: StartIngestionJob, region: "${params.region}",
+        with: { service: bedrock-agent, operation: StartIngestionJob,
                 params: { knowledgeBaseId: "${params.id}", dataSourceId: "${source}" } }
         keep: { job: result.ingestionJob.ingestionJobId }
         undo: { none: The vectors are generated from the documents. }
       - id: synced
         action: aws.call
-        with: { service: bedrock-agent, operation: GetIngestionJob, region: "${params.region}",
+        with: { service: bedrock-agent, operation: GetIngestionJob,
                 params: { knowledgeBaseId: "${params.id}", dataSourceId: "${source}",
                           ingestionJobId: "${steps.sync.job}" } }
         keep: { status: result.ingestionJob.status, failed: result.ingestionJob.statistics.numberOfDocumentsFailed }

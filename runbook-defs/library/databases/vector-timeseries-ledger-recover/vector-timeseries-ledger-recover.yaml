@@ -13,10 +13,11 @@ symptoms:
   - Timestream or InfluxDB fails
   - QLDB ledger is gone
 target: account
+region: ${params.region}
 max-duration: 6h                          # waits, holds and waiting for responders do not count
 lock: store/${params.store}/${params.name}
 premise:                                  # checked again after approval; if false, the run ends
-  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+  - alarm-fires: { alarm: "${params.alarm}" }
 parameters:
   name: { type: string, max: 100, description: "The name of the domain, or the id of any other store" }
   store: { type: string, default: opensearch, choices: [opensearch, knowledge-base, influxdb, liveanalytics, qldb],
@@ -48,7 +49,7 @@ steps:
     steps:
       - id: influx
         action: aws.call
-        with: { service: timestream-influxdb, operation: GetDbInstance, region: "${params.region}",
+        with: { service: timestream-influxdb, operation: GetDbInstance,
                 params: { identifier: "${params.name}" } }
       - finish:
           outcome: handed-over
@@ -60,12 +61,12 @@ steps:
   - id: domain
     when: params.store == "opensearch"
     run: search-domain-grow
-    with: { name: "${params.name}", region: "${params.region}" }
+    with: { name: "${params.name}" }
   - id: base
     when: params.store == "knowledge-base"
     run: search-knowledge-sync
-    with: { id: "${params.name}", region: "${params.region}" }
-  - { id: calm, run: alarm-calms, with: { alarm: "${params.alarm}", region: "${params.region}" } }
+    with: { id: "${params.name}" }
+  - { id: calm, run: alarm-calms, with: { alarm: "${params.alarm}" } }
   - finish:
       outcome: done
       message: '${params.name} was changed as approved. No request was tested: try a write, and some searches whose answers you know.'

@@ -12,10 +12,11 @@ symptoms:
   - API fails since its stage was deployed
   - clients get 429 Too Many Requests
 target: account
+region: ${params.region}
 max-duration: 45m                         # waits, holds and waiting for responders do not count
 lock: api/${params.api}/${params.stage}
 premise:                                  # checked again after approval; if false, the run ends
-  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+  - alarm-fires: { alarm: "${params.alarm}" }
 parameters:
   api: { type: string, max: 255, description: Name or id of the REST or HTTP API }
   stage: { type: string, default: "", max: 128, description: The stage that fails; empty for the only one }
@@ -36,7 +37,7 @@ triggers:
     start: propose
 
 preflight:
-  - { id: api, run: api-stage-state, with: { api: "${params.api}", stage: "${params.stage}", region: "${params.region}" } }
+  - { id: api, run: api-stage-state, with: { api: "${params.api}", stage: "${params.stage}" } }
 
 decide:
   - set: { fails: steps.api.failing > params.normal, deployment: params.toDeployment.orValue(steps.api.fallback) }
@@ -93,14 +94,14 @@ act:
       Change ${vars.what.en} of ${params.api}/${steps.api.stage} from ${vars.remedy[1]} to ${vars.remedy[2]}? ${vars.fails
       ? "Routes that only the newer deployment has are gone" : "The back end gets up to twice the load"}.
     action: aws.call
-    with: { service: apigateway, operation: UpdateStage, region: "${params.region}",
+    with: { service: apigateway, operation: UpdateStage,
             params: { restApiId: "${steps.api.id}", stageName: "${steps.api.stage}",
                       patchOperations: [ { op: replace, path: "${vars.remedy[0]}", value: "${vars.remedy[2]}" } ] } }
     undo:
       - id: changeBack
         title: Set it back
         action: aws.call
-        with: { service: apigateway, operation: UpdateStage, region: "${params.region}",
+        with: { service: apigateway, operation: UpdateStage,
                 params: { restApiId: "${steps.api.id}", stageName: "${steps.api.stage}",
                           patchOperations: [ { op: replace, path: "${vars.remedy[0]}", value: "${vars.remedy[1]}" } ] } }
   - id: changeHttp
@@ -110,8 +111,7 @@ act:
       ? "Routes that only the newer deployment has are gone, and nothing is deployed automatically" : "The back end gets up to twice the load"}.
     run: http-stage-change
     with: { api: "${steps.api.id}", stage: "${steps.api.stage}", rollback: "${vars.fails}", from: "${vars.remedy[1]}", to: "${vars.remedy[2]}",
-            autoDeploy: "${steps.api.autoDeploy}", burst: "${steps.api.burst}", detailedMetrics: "${steps.api.detailedMetrics}",
-            region: "${params.region}" }
+            autoDeploy: "${steps.api.autoDeploy}", burst: "${steps.api.burst}", detailedMetrics: "${steps.api.detailedMetrics}" }
 
 verify:
   - set: { since: now }
@@ -119,7 +119,7 @@ verify:
     title: Requests after the change succeed
     action: aws.metric
     with: { namespace: AWS/ApiGateway, metric: "${vars.fails ? steps.api.errorMetric : steps.api.refusalMetric}",
-            dimensions: "${steps.api.dimensions}", region: "${params.region}" }
+            dimensions: "${steps.api.dimensions}" }
     until: result.points.exists(p, p.at > vars.since) && result.value * 100.0 <= params.normal
     status: >-
       ${result.points.exists(p, p.at > vars.since) ? string(double(int(result.value * 1000.0)) / 10.0) + " % of requests fail" : "CloudWatch

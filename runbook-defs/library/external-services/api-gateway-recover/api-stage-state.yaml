@@ -1,5 +1,6 @@
 block: api-stage-state
 title: Read the deployment and response rates of a stage of a REST or HTTP API
+region: ${params.region}
 parameters:
   api: { type: string, description: Name or id }
   stage: { type: string, description: Empty for the only one }
@@ -7,13 +8,13 @@ parameters:
 steps:
   - id: apis
     action: aws.call
-    with: { service: apigateway, operation: GetRestApis, complete: true, region: "${params.region}", limit: 1000 }
+    with: { service: apigateway, operation: GetRestApis, complete: true, limit: 1000 }
     keep: { found: "result.items.filter(a, params.api in [a.id, a.name]).map(a, [a.id, a.name])" }
   - set: { http: size(steps.apis.found) == 0 }
   - id: httpApis
     when: vars.http
     action: aws.call
-    with: { service: apigatewayv2, operation: GetApis, complete: true, region: "${params.region}", limit: 1000 }
+    with: { service: apigatewayv2, operation: GetApis, complete: true, limit: 1000 }
     keep: { found: 'result.items.filter(a, a.protocolType == "HTTP" && params.api in [a.apiId, a.name]).map(a, [a.apiId, a.name])' }
   - set: { found: steps.httpApis.found.orValue(steps.apis.found) }
   - assert: size(vars.found) == 1
@@ -21,7 +22,7 @@ steps:
   - id: stages
     when: "!vars.http"
     action: aws.call
-    with: { service: apigateway, operation: GetStages, region: "${params.region}",
+    with: { service: apigateway, operation: GetStages,
             params: { restApiId: "${vars.found[0][0]}" } }
     evidence: The stages before the change
     keep:
@@ -34,7 +35,7 @@ steps:
   - id: httpStages
     when: vars.http
     action: aws.call
-    with: { service: apigatewayv2, operation: GetStages, complete: true, region: "${params.region}", params: { apiId: "${vars.found[0][0]}" } }
+    with: { service: apigatewayv2, operation: GetStages, complete: true, params: { apiId: "${vars.found[0][0]}" } }
     evidence: The stages before the change
     keep:
       names: result.items.map(s, s.stageName)
@@ -51,7 +52,7 @@ steps:
   - id: deployments                       # with several stages, the one before may never have run in this one
     when: size(vars.names) == 1 && !vars.http
     action: aws.call
-    with: { service: apigateway, operation: GetDeployments, region: "${params.region}", limit: 2000,
+    with: { service: apigateway, operation: GetDeployments, limit: 2000,
             params: { restApiId: "${vars.found[0][0]}" } }
     keep:
       before: >-
@@ -61,7 +62,7 @@ steps:
   - id: httpDeployments
     when: size(vars.names) == 1 && vars.http
     action: aws.call
-    with: { service: apigatewayv2, operation: GetDeployments, region: "${params.region}", limit: 2000, params: { apiId: "${vars.found[0][0]}" } }
+    with: { service: apigatewayv2, operation: GetDeployments, limit: 2000, params: { apiId: "${vars.found[0][0]}" } }
     keep:
       before: >-
         result.truncated ? "" : result.items.filter(d, d.deploymentId == vars.chosen[0][1] && d.createdDate > now - duration("24h"))
@@ -74,16 +75,14 @@ steps:
   - parallel:
       - id: errors
         action: aws.metric
-        with: { namespace: AWS/ApiGateway, metric: "${vars.errorMetric}", window: 10m, dimensions: "${vars.dimensions}",
-                region: "${params.region}" }
+        with: { namespace: AWS/ApiGateway, metric: "${vars.errorMetric}", window: 10m, dimensions: "${vars.dimensions}" }
       - id: refusals
         action: aws.metric
-        with: { namespace: AWS/ApiGateway, metric: "${vars.refusalMetric}", window: 10m, dimensions: "${vars.dimensions}",
-                region: "${params.region}" }
+        with: { namespace: AWS/ApiGateway, metric: "${vars.refusalMetric}", window: 10m, dimensions: "${vars.dimensions}" }
       - id: requests
         action: aws.metric
         with: { namespace: AWS/ApiGateway, metric: Count, statistic: SampleCount, window: 10m,
-                dimensions: "${vars.dimensions}", region: "${params.region}" }
+                dimensions: "${vars.dimensions}" }
   - id: silent
     when: "!steps.errors.found && !steps.refusals.found && !steps.requests.found"
     finish:

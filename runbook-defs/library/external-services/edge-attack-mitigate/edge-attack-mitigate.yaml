@@ -13,9 +13,10 @@ symptoms:
   - flood of requests from a few IP addresses
   - bots or scrapers overload the site
 target: account
+region: ${params.region}
 temporary: Block of addresses in the IP set ${params.ipSet}
 premise:                                  # checked again after approval; if false, the run ends
-  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+  - alarm-fires: { alarm: "${params.alarm}" }
 parameters:
   webAcl: { type: string, default: "", max: 128, description: Its name; empty for the only one }
   scope: { type: string, default: REGIONAL, choices: [REGIONAL, CLOUDFRONT],
@@ -45,8 +46,7 @@ steps:
   # Diagnose.
   - id: traffic
     run: waf-traffic
-    with: { webAcl: "${params.webAcl}", scope: "${params.scope}", ipSet: "${params.ipSet}", share: "${params.share}",
-            region: "${params.region}" }
+    with: { webAcl: "${params.webAcl}", scope: "${params.scope}", ipSet: "${params.ipSet}", share: "${params.share}" }
   - set:                                  # a private address is a proxy of your own
       sources: >-
         steps.traffic.heavy.filter(ip, !(ip in params.spare) && !ip.matches(":|^(10|127|192[.]168|172[.](1[6-9]|2[0-9]|3[01]))[.]"))
@@ -84,7 +84,7 @@ steps:
   # One approval covers the block and its end. Other runs may add to the set meanwhile.
   - id: before
     action: aws.call
-    with: { service: wafv2, operation: GetIPSet, region: "${params.region}",
+    with: { service: wafv2, operation: GetIPSet,
             params: { name: "${params.ipSet}", scope: "${params.scope}", id: "${steps.traffic.setId}" } }
     evidence: The IP set before the change
   - set: { added: 'vars.sources.map(ip, ip + "/32").filter(cidr, !(cidr in steps.before.ipSet.addresses))' }
@@ -101,14 +101,14 @@ steps:
       - id: add                           # WAF refuses if someone has changed the set since it was read
         title: Add them to ${params.ipSet}
         action: aws.call
-        with: { service: wafv2, operation: UpdateIPSet, region: "${params.region}",
+        with: { service: wafv2, operation: UpdateIPSet,
                 params: { name: "${params.ipSet}", scope: "${params.scope}", id: "${steps.traffic.setId}",
                           addresses: "${steps.before.ipSet.addresses + vars.added}", lockToken: "${steps.before.lockToken}",
                           description: "${optional.ofNonZeroValue(steps.before.ipSet.description)}" } }
         undo: { none: They are removed however the run ends. }
       - id: inSet
         action: aws.call
-        with: { service: wafv2, operation: GetIPSet, region: "${params.region}",
+        with: { service: wafv2, operation: GetIPSet,
                 params: { name: "${params.ipSet}", scope: "${params.scope}", id: "${steps.traffic.setId}" } }
         keep: { all: "vars.added.all(cidr, cidr in result.ipSet.addresses)" }
         until: result.all
@@ -117,8 +117,7 @@ steps:
       - set: { watch: 'min([params.keepFor, duration("5m")])' }
       - id: effect
         run: waf-still-allowed
-        with: { webAcl: "${steps.traffic.name}", scope: "${params.scope}", addresses: "${vars.added}", watch: "${vars.watch}",
-                region: "${params.region}" }
+        with: { webAcl: "${steps.traffic.name}", scope: "${params.scope}", addresses: "${vars.added}", watch: "${vars.watch}" }
       - id: passes
         when: size(steps.effect.allowed) > 0
         finish:
@@ -130,8 +129,7 @@ steps:
     finally:
       - id: release
         run: waf-addresses-remove
-        with: { name: "${params.ipSet}", id: "${steps.traffic.setId}", scope: "${params.scope}", addresses: "${vars.added}",
-                region: "${params.region}" }
+        with: { name: "${params.ipSet}", id: "${steps.traffic.setId}", scope: "${params.scope}", addresses: "${vars.added}" }
   - id: unverified
     when: "!steps.effect.checked"
     finish:

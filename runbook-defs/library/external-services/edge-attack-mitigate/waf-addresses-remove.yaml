@@ -1,5 +1,6 @@
 block: waf-addresses-remove
 title: Remove addresses from an AWS WAF IP set, and keep the others
+region: ${params.region}
 parameters:
   name: { type: string, description: Name of the set }
   id: { type: string, description: Its id }
@@ -9,13 +10,13 @@ parameters:
 steps:
   - id: latest
     action: aws.call
-    with: { service: wafv2, operation: GetIPSet, region: "${params.region}",
+    with: { service: wafv2, operation: GetIPSet,
             params: { name: "${params.name}", scope: "${params.scope}", id: "${params.id}" } }
   - id: remove
     when: params.addresses.exists(cidr, cidr in steps.latest.ipSet.addresses)
     title: Remove ${params.addresses.join(", ")}
     action: aws.call
-    with: { service: wafv2, operation: UpdateIPSet, region: "${params.region}",
+    with: { service: wafv2, operation: UpdateIPSet,
             params: { name: "${params.name}", scope: "${params.scope}", id: "${params.id}",
                       addresses: "${steps.latest.ipSet.addresses.filter(cidr, !(cidr in params.addresses))}",
                       description: "${optional.ofNonZeroValue(steps.latest.ipSet.description)}",

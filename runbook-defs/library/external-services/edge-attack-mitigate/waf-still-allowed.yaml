@@ -1,6 +1,7 @@
 block: waf-still-allowed
 title: Watch whether a web ACL still allows requests of some addresses
 summary: A rule that only counts looks like one that blocks. WAF's samples tell them apart.
+region: ${params.region}
 parameters:
   webAcl: { type: string, description: Its name }
   scope: { type: string, description: REGIONAL or CLOUDFRONT }
@@ -16,21 +17,21 @@ steps:
     steps:
       - id: all
         action: aws.call
-        with: { service: wafv2, operation: ListWebACLs, region: "${params.region}", params: { scope: "${params.scope}", limit: 100 } }
+        with: { service: wafv2, operation: ListWebACLs, params: { scope: "${params.scope}", limit: 100 } }
         keep:
           id: result.webACLs.filter(a, a.name == params.webAcl).map(a, a.id).join("")
           arn: result.webACLs.filter(a, a.name == params.webAcl).map(a, a.arn).join("")
       - id: one
         when: steps.all.id.orValue("") != ""
         action: aws.call
-        with: { service: wafv2, operation: GetWebACL, region: "${params.region}",
+        with: { service: wafv2, operation: GetWebACL,
                 params: { name: "${params.webAcl}", id: "${steps.all.id.value()}", scope: "${params.scope}" } }
         keep: { metric: result.webACL.visibilityConfig.metricName }
       - id: since
         title: Which requests were allowed since the change?
         when: steps.one.hasValue()
         action: aws.call
-        with: { service: wafv2, operation: GetSampledRequests, region: "${params.region}",
+        with: { service: wafv2, operation: GetSampledRequests,
                 params: { webAclArn: "${steps.all.arn.value()}", ruleMetricName: "${steps.one.metric.value()}", maxItems: 500,
                           scope: "${params.scope}", timeWindow: { startTime: "${vars.from}", endTime: "${vars.to}" } } }
         keep:

@@ -1,6 +1,7 @@
 block: waf-traffic
 title: Find the sources of the requests that a web ACL allows
 summary: Reads 200 samples of the last 15 minutes, of requests that got the default action.
+region: ${params.region}
 parameters:
   webAcl: { type: string, description: Its name; empty for the only one }
   scope: { type: string, description: REGIONAL or CLOUDFRONT }
@@ -10,7 +11,7 @@ parameters:
 steps:
   - id: acls
     action: aws.call
-    with: { service: wafv2, operation: ListWebACLs, region: "${params.region}",
+    with: { service: wafv2, operation: ListWebACLs,
             params: { scope: "${params.scope}", limit: 100 } }
     keep:
       names: result.webACLs.map(a, a.name)
@@ -19,7 +20,7 @@ steps:
     message: Give one of the web ACLs of this scope and region as webAcl (${listed(steps.acls.names, "there is none")}).
   - id: acl
     action: aws.call
-    with: { service: wafv2, operation: GetWebACL, region: "${params.region}",
+    with: { service: wafv2, operation: GetWebACL,
             params: { name: "${steps.acls.found[0][0]}", id: "${steps.acls.found[0][1]}", scope: "${params.scope}" } }
     keep:                                 # an empty action looks like an absent one: Count cannot be told from Block
       metric: result.webACL.visibilityConfig.metricName
@@ -28,7 +29,7 @@ steps:
         .filter(arn, arn.contains("/ipset/" + params.ipSet + "/")).map(arn, arn.substring(arn.lastIndexOf("/") + 1))[?0].orValue("")
   - id: samples
     action: aws.call
-    with: { service: wafv2, operation: GetSampledRequests, region: "${params.region}",
+    with: { service: wafv2, operation: GetSampledRequests,
             params: { webAclArn: "${steps.acls.found[0][2]}", ruleMetricName: "${steps.acl.metric}",
                       scope: "${params.scope}", maxItems: 200,
                       timeWindow: { startTime: "${run.started - duration('15m')}", endTime: "${run.started}" } } }

@@ -7,6 +7,7 @@ summary: >-
   recent changes in CloudTrail, and open issues of AWS Health. It changes nothing. Finding no cause is not an all-clear.
 symptoms: [a CloudWatch alarm has no runbook]
 target: account
+region: ${params.region}
 max-duration: 15m
 parameters:
   resource: { type: string, max: 255, description: "Its name or id, as the dimensions of CloudWatch give it" }
@@ -28,7 +29,7 @@ preflight:
   - id: alarms
     title: Which alarms fire for ${params.resource}?
     action: aws.call
-    with: { service: cloudwatch, operation: DescribeAlarms, region: "${params.region}", complete: true, limit: 1000, params: { stateValue: ALARM } }
+    with: { service: cloudwatch, operation: DescribeAlarms, complete: true, limit: 1000, params: { stateValue: ALARM } }
     keep:
       firing: >-
         chunks(result.metricAlarms.filter(a, !a.alarmName.startsWith("TargetTracking-")
@@ -44,7 +45,7 @@ preflight:
       resources: >-
         ${[{"type": params.type.startsWith("rds-") ? "rds" : params.type, "id": params.resource, "region": params.region,
         "usedBy": target.name, "error": params.problem}]}
-  - { id: changes, when: 'params.type in ["api", "other"]', run: recent-changes, with: { resource: "${params.resource}", region: "${params.region}" } }
+  - { id: changes, when: 'params.type in ["api", "other"]', run: recent-changes, with: { resource: "${params.resource}" } }
 
 decide:
   - set:

@@ -14,8 +14,9 @@ symptoms:
   - VPN tunnel is down
   - on-premises data centre cannot be reached through the Transit Gateway
 target: account
+region: ${params.region}
 premise:                                  # checked again after approval; if false, the run ends
-  - alarm-fires: { alarm: "${params.alarm}", region: "${params.region}" }
+  - alarm-fires: { alarm: "${params.alarm}" }
 parameters:
   link: { type: string, max: 100,
           description: "The failing link: the id of an attachment or VPN, or direct-connect-gateway if there is only one" }
@@ -42,10 +43,10 @@ triggers:
 steps:
   # Diagnose.
   - { id: links, run: link-pair,
-      with: { link: "${params.link}", backup: "${params.backup}", routeTable: "${params.routeTable}", region: "${params.region}" } }
+      with: { link: "${params.link}", backup: "${params.backup}", routeTable: "${params.routeTable}" } }
   - id: routes
     action: aws.call
-    with: { service: ec2, operation: SearchTransitGatewayRoutes, region: "${params.region}",
+    with: { service: ec2, operation: SearchTransitGatewayRoutes,
             params: { transitGatewayRouteTableId: "${steps.links.table}",
                       filters: [ { name: attachment.transit-gateway-attachment-id, values: ["${steps.links.primary}"] } ] } }
     evidence: The routes over the failing link
@@ -91,14 +92,14 @@ steps:
           - id: replace
             title: Point ${network} at the backup
             action: aws.call
-            with: { service: ec2, operation: ReplaceTransitGatewayRoute, region: "${params.region}",
+            with: { service: ec2, operation: ReplaceTransitGatewayRoute,
                     params: { transitGatewayRouteTableId: "${steps.links.table}", destinationCidrBlock: "${network}",
                               transitGatewayAttachmentId: "${steps.links.backup}" } }
             undo:
               - id: replaceBack
                 title: Point it at the first link again
                 action: aws.call
-                with: { service: ec2, operation: ReplaceTransitGatewayRoute, region: "${params.region}",
+                with: { service: ec2, operation: ReplaceTransitGatewayRoute,
                         params: { transitGatewayRouteTableId: "${steps.links.table}",
                                   destinationCidrBlock: "${network}", transitGatewayAttachmentId: "${steps.links.primary}" } }
       - id: learnts
@@ -107,14 +108,14 @@ steps:
           - id: cover
             title: Cover ${network} with a static route
             action: aws.call
-            with: { service: ec2, operation: CreateTransitGatewayRoute, region: "${params.region}",
+            with: { service: ec2, operation: CreateTransitGatewayRoute,
                     params: { transitGatewayRouteTableId: "${steps.links.table}", destinationCidrBlock: "${network}",
                               transitGatewayAttachmentId: "${steps.links.backup}" } }
             undo:
               - id: uncover
                 title: Delete the static route
                 action: aws.call
-                with: { service: ec2, operation: DeleteTransitGatewayRoute, region: "${params.region}",
+                with: { service: ec2, operation: DeleteTransitGatewayRoute,
                         params: { transitGatewayRouteTableId: "${steps.links.table}",
                                   destinationCidrBlock: "${network}" } }
   - id: track                             # stays open until the measure has ended
@@ -123,14 +124,14 @@ steps:
     wait: false
     with: { routeTable: "${steps.links.table}", primary: "${steps.links.primary}", backup: "${steps.links.backup}",
             statics: "${steps.routes.static}", learnts: "${steps.routes.learnt}", alarm: "${params.alarm}", host: "${params.host}",
-            port: "${params.port}", region: "${params.region}" }
+            port: "${params.port}" }
     on-failure: continue
 
   # Verify.
   - id: moved
     title: The routes over the backup are active
     action: aws.call
-    with: { service: ec2, operation: SearchTransitGatewayRoutes, region: "${params.region}",
+    with: { service: ec2, operation: SearchTransitGatewayRoutes,
             params: { transitGatewayRouteTableId: "${steps.links.table}",
                       filters: [ { name: attachment.transit-gateway-attachment-id, values: ["${steps.links.backup}"] } ] } }
     keep:

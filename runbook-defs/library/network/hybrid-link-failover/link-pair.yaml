@@ -1,6 +1,7 @@
 block: link-pair
 title: Find a failing link of a Transit Gateway, its backup and its route table
 summary: Refuses if the choice is ambiguous, or if no tunnel of the backup VPN is up.
+region: ${params.region}
 parameters:
   link: { type: string, description: Id or type of what fails }
   backup: { type: string, description: Id of an attachment; empty for the only other }
@@ -9,7 +10,7 @@ parameters:
 steps:
   - id: attachments
     action: aws.call
-    with: { service: ec2, operation: DescribeTransitGatewayAttachments, limit: 1000, complete: true, region: "${params.region}",
+    with: { service: ec2, operation: DescribeTransitGatewayAttachments, limit: 1000, complete: true,
             params: { filters: [ { name: resource-type, values: [vpn, direct-connect-gateway] } ] } }
     keep:
       links: >-
@@ -27,14 +28,14 @@ steps:
   - id: tunnels
     when: vars.others[0].kind == "vpn"
     action: aws.call
-    with: { service: ec2, operation: DescribeVpnConnections, region: "${params.region}",
+    with: { service: ec2, operation: DescribeVpnConnections,
             params: { vpnConnectionIds: ["${vars.others[0].resource}"] } }
     keep: { up: 'result.vpnConnections.exists(c, c.vgwTelemetry.exists(t, t.status == "UP"))' }
   - assert: steps.tunnels.up.orValue(true)
     message: No tunnel of the backup ${vars.others[0].resource} is up either. Check the router of your site.
   - id: tables
     action: aws.call
-    with: { service: ec2, operation: DescribeTransitGatewayRouteTables, limit: 1000, complete: true, region: "${params.region}",
+    with: { service: ec2, operation: DescribeTransitGatewayRouteTables, limit: 1000, complete: true,
             params: { filters: [ { name: transit-gateway-id, values: ["${vars.failing[0].gateway}"] } ] } }
     keep: { ids: "result.transitGatewayRouteTables.map(t, t.transitGatewayRouteTableId)" }
   - set: { tables: 'steps.tables.ids.filter(id, params.routeTable in ["", id])' }

@@ -9,8 +9,9 @@ summary: >-
   5 minutes, or "host" does not answer, it returns to the backup by itself. The return path from your site needs manual work.
 symptoms: [static routes still point at the backup link]
 target: account
+region: ${params.region}
 premise:                                  # checked again after approval; if false, the run ends
-  - link-alarm-is-ok: { alarm: "${params.alarm}", region: "${params.region}" }
+  - link-alarm-is-ok: { alarm: "${params.alarm}" }
 parameters:
   routeTable: { type: string, max: 100, description: The route table of the Transit Gateway }
   primary: { type: string, max: 100, description: The attachment that had failed }
@@ -26,7 +27,7 @@ preflight:
   - id: routes
     title: Read the routes over the backup
     action: aws.call
-    with: { service: ec2, operation: SearchTransitGatewayRoutes, region: "${params.region}",
+    with: { service: ec2, operation: SearchTransitGatewayRoutes,
             params: { transitGatewayRouteTableId: "${params.routeTable}",
                       filters: [ { name: attachment.transit-gateway-attachment-id, values: ["${params.backup}"] } ] } }
     keep: { static: 'result.routes.filter(r, r.type == "static" && r.state != "deleted").map(r, r.destinationCidrBlock)' }
@@ -69,16 +70,16 @@ act:
                   - id: replace
                     title: Point ${network} at the first link
                     guards:
-                      - route-over-backup: { routeTable: "${params.routeTable}", backup: "${params.backup}", network: "${network}", region: "${params.region}" }
+                      - route-over-backup: { routeTable: "${params.routeTable}", backup: "${params.backup}", network: "${network}" }
                     action: aws.call
-                    with: { service: ec2, operation: ReplaceTransitGatewayRoute, region: "${params.region}",
+                    with: { service: ec2, operation: ReplaceTransitGatewayRoute,
                             params: { transitGatewayRouteTableId: "${params.routeTable}", destinationCidrBlock: "${network}",
                                       transitGatewayAttachmentId: "${params.primary}" } }
                     undo:
                       - id: replaceBack
                         title: Point it at the backup again
                         action: aws.call
-                        with: { service: ec2, operation: ReplaceTransitGatewayRoute, region: "${params.region}",
+                        with: { service: ec2, operation: ReplaceTransitGatewayRoute,
                                 params: { transitGatewayRouteTableId: "${params.routeTable}", destinationCidrBlock: "${network}",
                                           transitGatewayAttachmentId: "${params.backup}" } }
               - id: learnts
@@ -87,15 +88,15 @@ act:
                   - id: uncover
                     title: Delete the static route of ${network}
                     guards:
-                      - route-over-backup: { routeTable: "${params.routeTable}", backup: "${params.backup}", network: "${network}", region: "${params.region}" }
+                      - route-over-backup: { routeTable: "${params.routeTable}", backup: "${params.backup}", network: "${network}" }
                     action: aws.call
-                    with: { service: ec2, operation: DeleteTransitGatewayRoute, region: "${params.region}",
+                    with: { service: ec2, operation: DeleteTransitGatewayRoute,
                             params: { transitGatewayRouteTableId: "${params.routeTable}", destinationCidrBlock: "${network}" } }
                     undo:
                       - id: cover
                         title: Create the static route over the backup again
                         action: aws.call
-                        with: { service: ec2, operation: CreateTransitGatewayRoute, region: "${params.region}",
+                        with: { service: ec2, operation: CreateTransitGatewayRoute,
                                 params: { transitGatewayRouteTableId: "${params.routeTable}", destinationCidrBlock: "${network}",
                                           transitGatewayAttachmentId: "${params.backup}" } }
 
@@ -103,7 +104,7 @@ verify:                                   # a site that is cut off does not wait
   - id: moved
     title: The routes over the first link are active
     action: aws.call
-    with: { service: ec2, operation: SearchTransitGatewayRoutes, region: "${params.region}",
+    with: { service: ec2, operation: SearchTransitGatewayRoutes,
             params: { transitGatewayRouteTableId: "${params.routeTable}",
                       filters: [ { name: attachment.transit-gateway-attachment-id, values: ["${params.primary}"] } ] } }
     keep: { missing: 'vars.networks.filter(n, !result.routes.exists(r, r.destinationCidrBlock == n && r.state == "active"))' }

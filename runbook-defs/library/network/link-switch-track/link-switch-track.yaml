@@ -7,6 +7,7 @@ summary: >-
   owner. Once the alarm of the failed link has been OK for 30 minutes, it starts link-switch-back, which asks for approval. It does
   so at most once a week, in the first four weeks.
 target: account
+region: ${params.region}
 max-duration: 365d
 temporary: Static routes of ${params.routeTable} go over the backup ${params.backup}
 parameters:
@@ -31,7 +32,7 @@ steps:
           - id: inForce
             title: Wait until the routes are switched back
             action: aws.call
-            with: { service: ec2, operation: SearchTransitGatewayRoutes, region: "${params.region}",
+            with: { service: ec2, operation: SearchTransitGatewayRoutes,
                     params: { transitGatewayRouteTableId: "${params.routeTable}",
                               filters: [ { name: attachment.transit-gateway-attachment-id, values: ["${params.backup}"] } ] } }
             keep:
@@ -61,7 +62,7 @@ steps:
           - id: recovered
             title: Wait until the alarm of the first link has been OK for 30 minutes
             action: aws.call
-            with: { service: cloudwatch, operation: DescribeAlarms, region: "${params.region}", params: { alarmNames: ["${params.alarm}"] } }
+            with: { service: cloudwatch, operation: DescribeAlarms, params: { alarmNames: ["${params.alarm}"] } }
             keep:                         # an alarm on anything but the link may be OK because of the backup
               ofLink: result.metricAlarms.exists(a, a.metricName in ["ConnectionState", "VirtualInterfaceBgpStatus", "TunnelState"])
               ok: result.metricAlarms.exists(a, a.stateValue == "OK" && a.stateUpdatedTimestamp < now - duration("30m"))
@@ -77,6 +78,6 @@ steps:
             run: link-switch-back
             wait: false
             with: { routeTable: "${params.routeTable}", primary: "${params.primary}", backup: "${params.backup}", statics: "${params.statics}",
-                    learnts: "${params.learnts}", alarm: "${params.alarm}", host: "${params.host}", port: "${params.port}", region: "${params.region}" }
+                    learnts: "${params.learnts}", alarm: "${params.alarm}", host: "${params.host}", port: "${params.port}" }
             on-failure: continue
       - { id: owner, run: measure-remind, with: { text: "${vars.how.en}", ja: "${vars.how.ja}" } }

@@ -13,9 +13,10 @@ symptoms:
   - load balancer returns 502, 503 or 504
   - targets fail their health checks
 target: account
+region: ${params.region}
 lock: load-balancer/${params.loadBalancer}
 premise:
-  - targets-stand-out: { loadBalancer: "${params.loadBalancer}", targetGroup: "${params.targetGroup}", region: "${params.region}" }
+  - targets-stand-out: { loadBalancer: "${params.loadBalancer}", targetGroup: "${params.targetGroup}" }
 parameters:
   loadBalancer: { type: string, max: 255, description: "Its name or ARN, or app/NAME/ID as CloudWatch has it" }
   targetGroup: { type: string, default: "", max: 255, description: Only this target group; empty for all }
@@ -36,7 +37,7 @@ preflight:
   - id: lb
     title: Read the health of the targets, and count the errors
     action: aws.elb.diagnose
-    with: { loadBalancer: "${params.loadBalancer}", targetGroup: "${params.targetGroup}", normal: "${params.normal}", region: "${params.region}" }
+    with: { loadBalancer: "${params.loadBalancer}", targetGroup: "${params.targetGroup}", normal: "${params.normal}" }
 
 decide:
   - id: manual
@@ -51,7 +52,7 @@ decide:
 protect:
   - id: before
     action: aws.call
-    with: { service: elbv2, operation: DescribeTargetHealth, region: "${params.region}", params: { targetGroupArn: "${steps.lb.targetGroup}" } }
+    with: { service: elbv2, operation: DescribeTargetHealth, params: { targetGroupArn: "${steps.lb.targetGroup}" } }
     keep: { count: size(result.targetHealthDescriptions) }
     evidence: The targets before any is deregistered
 
@@ -62,12 +63,11 @@ act:
       Deregister ${vars.names.join(", ")}? Open requests may finish, and the other targets take the load. An Auto Scaling group
       or ECS service may then replace what was deregistered.
     guards:
-      - targets-stand-out: { loadBalancer: "${params.loadBalancer}", targetGroup: "${steps.lb.targetGroup}", targets: "${vars.names}", region: "${params.region}" }
+      - targets-stand-out: { loadBalancer: "${params.loadBalancer}", targetGroup: "${steps.lb.targetGroup}", targets: "${vars.names}" }
     action: aws.call
     with:
       service: elbv2
       operation: DeregisterTargets
-      region: ${params.region}
       params: { targetGroupArn: "${steps.lb.targetGroup}", targets: '${steps.lb.outliers.map(t, {"id": t.id, "port": t.port})}' }
     undo:
       - id: register
@@ -76,7 +76,6 @@ act:
         with:
           service: elbv2
           operation: RegisterTargets
-          region: ${params.region}
           params: { targetGroupArn: "${steps.lb.targetGroup}", targets: '${steps.lb.outliers.map(t, {"id": t.id, "port": t.port})}' }
   - id: tracks
     title: Track the deregistered targets
@@ -86,14 +85,14 @@ act:
       - id: track                         # stays open until the measure has ended
         run: target-removal-track
         wait: false
-        with: { targetGroup: "${steps.lb.targetGroup}", id: "${outlier.id}", port: "${outlier.port}", region: "${params.region}" }
+        with: { targetGroup: "${steps.lb.targetGroup}", id: "${outlier.id}", port: "${outlier.port}" }
         on-failure: continue
 
 verify:
   - id: calm
     title: The error rate is back to normal
     action: aws.elb.diagnose
-    with: { loadBalancer: "${params.loadBalancer}", targetGroup: "${steps.lb.targetGroup}", normal: "${params.normal}", region: "${params.region}" }
+    with: { loadBalancer: "${params.loadBalancer}", targetGroup: "${steps.lb.targetGroup}", normal: "${params.normal}" }
     until: result.measured && result.errorPercent <= params.normal && !("balancer-errors" in result.causes)
     status: ${result.finding.en}
     every: ${min([params.steady, duration("1m")])}

@@ -10,6 +10,7 @@ summary: >-
   network-policy-restore with "from" and "to".
 symptoms: [one host cannot reach the port of another, unknown which security group or ACL blocks]
 target: account
+region: ${params.region}
 max-duration: 30m
 parameters:
   source: { type: string, pattern: "(i|eni)-[0-9a-f]{8,17}|[0-9]{1,3}([.][0-9]{1,3}){3}",
@@ -22,18 +23,17 @@ parameters:
 preflight:
   - id: path
     action: aws.ec2.trace-path
-    with: { source: "${params.source}", destination: "${params.destination}", port: "${params.port}", protocol: "${params.protocol}",
-            region: "${params.region}" }
+    with: { source: "${params.source}", destination: "${params.destination}", port: "${params.port}", protocol: "${params.protocol}" }
   - id: analyzer
     when: run.mode == "execute" && size(steps.path.resources) == 0 && size(steps.path.interfaces) == 2
     run: path-reachable
     with: { source: "${steps.path.interfaces[0]}", destination: "${steps.path.interfaces[1]}", addresses: "${steps.path.addresses}",
-            port: "${params.port}", protocol: "${params.protocol}", region: "${params.region}", required: false }
+            port: "${params.port}", protocol: "${params.protocol}", required: false }
   - id: each
     title: Who has changed what blocks?
     foreach: { in: "steps.path.resources + steps.analyzer.blockers.orValue([])", as: resource }
     steps:
-      - { id: history, run: recent-changes, with: { resource: "${resource}", window: 7d, region: "${params.region}" } }
+      - { id: history, run: recent-changes, with: { resource: "${resource}", window: 7d } }
 
 decide:
   - set:                                  # TIME OPERATION (USER) RESOURCE, of the calls that can close a path
@@ -78,5 +78,4 @@ decide:
         evidence: ["Last change: ${vars.change}.", "${steps.path.more.en}"]
         advice: Check whether that change was intended.
       next: network-path-restore
-      with: { resource: "${vars.resource}", goodAt: '${timestamp(vars.change.split(" ")[0]) - duration("1m")}', port: "${params.port}",
-              region: "${params.region}" }
+      with: { resource: "${vars.resource}", goodAt: '${timestamp(vars.change.split(" ")[0]) - duration("1m")}', port: "${params.port}" }

@@ -14,11 +14,11 @@ symptoms: [connections time out after a change, security group rule was removed,
 # Refuses: a "goodAt" older than maxAge; a resource without a record in AWS Config; more than maxRules rules; a security group
 #          rule that opens another port than TCP 80 or 443 to the internet. It ends without a change if no rule is lost.
 target: account
+region: ${params.region}
 max-duration: 45m                         # waits, holds and waiting for responders do not count
 lock: network/${params.resource}
 premise:                                  # checked again after approval; if false, the run ends
-  - network-drifted: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}",
-                       region: "${params.region}" }
+  - network-drifted: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}" }
 parameters:
   resource: { type: string, pattern: "(sg|acl|rtb)-[0-9a-f]{8,17}", description: "The group, ACL or route table" }
   goodAt: { type: timestamp, description: A recent time at which the path worked }
@@ -63,9 +63,9 @@ preflight:
   # ACL: in|out NUMBER allow|deny PROTOCOL FROM-PORT TO-PORT NETWORK.
   - id: drift
     action: aws.ec2.rule-drift
-    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}", region: "${params.region}" }
+    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}" }
   - { id: changes, run: recent-changes,
-      with: { resource: "${params.resource}", window: "${limits.maxAge}", region: "${params.region}" } }
+      with: { resource: "${params.resource}", window: "${limits.maxAge}" } }
 
 decide:
   - assert: steps.drift.recorded
@@ -113,7 +113,6 @@ protect:
     with:
       service: cloudtrail
       operation: LookupEvents
-      region: ${params.region}
       params:
         startTime: ${params.goodAt}
         lookupAttributes: [ { attributeKey: ResourceName, attributeValue: "${params.resource}" } ]
@@ -133,24 +132,23 @@ act:
       - id: permission
         when: params.resource.startsWith("sg-")
         run: security-rule-restore
-        with: { group: "${params.resource}", rule: "${rule}", change: "${steps.changes.inWords.en}",
-                region: "${params.region}" }
+        with: { group: "${params.resource}", rule: "${rule}", change: "${steps.changes.inWords.en}" }
       - id: entry
         when: params.resource.startsWith("acl-")
         run: acl-entry-restore
         with: { acl: "${params.resource}", rule: "${rule}", present: "${steps.drift.present}",
-                change: "${steps.changes.inWords.en}", region: "${params.region}" }
+                change: "${steps.changes.inWords.en}" }
       - id: route
         when: params.resource.startsWith("rtb-")
         run: route-restore
         with: { table: "${params.resource}", rule: "${rule}", present: "${steps.drift.present}",
-                change: "${steps.changes.inWords.en}", region: "${params.region}" }
+                change: "${steps.changes.inWords.en}" }
 
 verify:
   - wait: 5s                              # EC2 shows a change a moment late
   - id: after
     action: aws.ec2.rule-drift
-    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}", region: "${params.region}" }
+    with: { resource: "${params.resource}", goodAt: "${params.goodAt}", only: "${params.only}" }
   - id: restored
     assert: steps.drift.lost.all(r, r in steps.after.present) && !steps.drift.denials.exists(r, r in steps.after.present)
     message: ${params.resource} still differs. Look for an automation that changes it back.
@@ -158,8 +156,7 @@ verify:
   - id: analyzer
     when: size(params.between) == 2
     run: path-reachable
-    with: { source: "${params.between[0]}", destination: "${params.between[1]}", port: "${params.port}",
-            region: "${params.region}" }
+    with: { source: "${params.between[0]}", destination: "${params.between[1]}", port: "${params.port}" }
   - when: "!steps.analyzer.open.orValue(true)"
     finish: { outcome: handed-over,
               message: "The rules are back, but the path is not: ${steps.analyzer.why.orValue('')}" }

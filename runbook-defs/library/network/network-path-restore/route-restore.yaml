@@ -1,5 +1,6 @@
 block: route-restore
 title: Restore a route after approval
+region: ${params.region}
 parameters:
   table: { type: string, description: The route table }
   rule: { type: string, description: A line of aws.ec2.rule-drift }
@@ -16,33 +17,33 @@ steps:
     when: steps.fix.operation == "CreateRoute"
     gate: 'Add "${params.rule}" for all subnets of ${params.table}? Last change: ${params.change}.'
     action: aws.call
-    with: { service: ec2, operation: CreateRoute, region: "${params.region}", params: "${steps.fix.request}" }
+    with: { service: ec2, operation: CreateRoute, params: "${steps.fix.request}" }
     undo:
       - id: takeOut
         title: Remove the restored route
         action: aws.call
-        with: { service: ec2, operation: DeleteRoute, region: "${params.region}", params: "${steps.fix.undo}" }
+        with: { service: ec2, operation: DeleteRoute, params: "${steps.fix.undo}" }
   - id: replace
     title: Set the route ${params.rule}
     when: steps.fix.operation == "ReplaceRoute"
     gate: 'Replace "${steps.fix.replaces}" by "${params.rule}" in ${params.table}? Last change: ${params.change}.'
     action: aws.call
-    with: { service: ec2, operation: ReplaceRoute, region: "${params.region}", params: "${steps.fix.request}" }
+    with: { service: ec2, operation: ReplaceRoute, params: "${steps.fix.request}" }
     undo:
       - id: setBack
         title: Set the route back
         action: aws.call
-        with: { service: ec2, operation: ReplaceRoute, region: "${params.region}", params: "${steps.fix.undo}" }
+        with: { service: ec2, operation: ReplaceRoute, params: "${steps.fix.undo}" }
   - id: associate
     title: Associate ${vars.endpoint} with the route table
     when: steps.fix.operation == "ModifyVpcEndpoint"
     gate: 'Add "${params.rule}" for all subnets of ${params.table}? Their open connections to that service break. Last change: ${params.change}.'
     action: aws.call
-    with: { service: ec2, operation: ModifyVpcEndpoint, region: "${params.region}",
+    with: { service: ec2, operation: ModifyVpcEndpoint,
             params: { vpcEndpointId: "${vars.endpoint}", addRouteTableIds: ["${params.table}"] } }
     undo:
       - id: dissociate
         title: Remove the route table from the endpoint
         action: aws.call
-        with: { service: ec2, operation: ModifyVpcEndpoint, region: "${params.region}",
+        with: { service: ec2, operation: ModifyVpcEndpoint,
                 params: { vpcEndpointId: "${vars.endpoint}", removeRouteTableIds: ["${params.table}"] } }

@@ -1,5 +1,6 @@
 block: security-rule-restore
 title: Restore a security group rule after approval
+region: ${params.region}
 parameters:
   group: { type: string, description: Its id }
   rule: { type: string, description: A line of aws.ec2.rule-drift }
@@ -12,12 +13,12 @@ steps:
     when: steps.fix.operation == "AuthorizeSecurityGroupIngress"
     gate: 'Allow "${params.rule}" in ${params.group} again? Last change: ${params.change}.'
     action: aws.call
-    with: { service: ec2, operation: AuthorizeSecurityGroupIngress, region: "${params.region}",
+    with: { service: ec2, operation: AuthorizeSecurityGroupIngress,
             params: { groupId: "${params.group}", ipPermissions: "${steps.fix.request.ipPermissions}" } }
   - id: outbound
     title: Allow ${params.rule}
     when: steps.fix.operation == "AuthorizeSecurityGroupEgress"
     gate: 'Allow "${params.rule}" in ${params.group} again? Last change: ${params.change}.'
     action: aws.call
-    with: { service: ec2, operation: AuthorizeSecurityGroupEgress, region: "${params.region}",
+    with: { service: ec2, operation: AuthorizeSecurityGroupEgress,
             params: { groupId: "${params.group}", ipPermissions: "${steps.fix.request.ipPermissions}" } }

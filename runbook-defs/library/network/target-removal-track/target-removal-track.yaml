@@ -6,6 +6,7 @@ summary: >-
   Started by load-balancer-recover, once for each target. Ends when the target is registered again, or when its instance, its
   network interface or the target group is gone. Until then it reminds the owner. It changes nothing.
 target: account
+region: ${params.region}
 max-duration: 365d
 temporary: The target ${params.id}:${params.port} is deregistered from ${params.targetGroup}
 parameters:
@@ -25,7 +26,7 @@ steps:
           - id: inForce
             title: Wait until the target is registered again
             action: aws.call
-            with: { service: elbv2, operation: DescribeTargetHealth, complete: true, region: "${params.region}",
+            with: { service: elbv2, operation: DescribeTargetHealth, complete: true,
                     params: { targetGroupArn: "${params.targetGroup}" } }
             keep:
               registered: >-
@@ -48,7 +49,7 @@ steps:
           - id: instance
             title: Wait until the instance is terminated
             action: aws.call
-            with: { service: ec2, operation: DescribeInstances, complete: true, region: "${params.region}",
+            with: { service: ec2, operation: DescribeInstances, complete: true,
                     params: { filters: [ { name: instance-id, values: ["${params.id}"] } ] } }
             keep: { exists: 'result.reservations.exists(r, r.instances.exists(i, i.state.name != "terminated"))' }
             until: "!result.exists"
@@ -62,7 +63,7 @@ steps:
           - id: address
             title: Find the network interface of the address
             action: aws.call
-            with: { service: ec2, operation: DescribeNetworkInterfaces, complete: true, region: "${params.region}",
+            with: { service: ec2, operation: DescribeNetworkInterfaces, complete: true,
                     params: { filters: [ { name: addresses.private-ip-address, values: ["${params.id}"] } ] } }
             keep: { interfaces: "result.networkInterfaces.map(n, n.networkInterfaceId)" }
           - when: size(steps.address.interfaces) > 0    # an address outside of the account has none, and is not gone
@@ -70,7 +71,7 @@ steps:
               - id: interface
                 title: Wait until the network interface is deleted
                 action: aws.call
-                with: { service: ec2, operation: DescribeNetworkInterfaces, complete: true, region: "${params.region}",
+                with: { service: ec2, operation: DescribeNetworkInterfaces, complete: true,
                         params: { filters: [ { name: network-interface-id, values: "${steps.address.interfaces}" } ] } }
                 keep: { left: size(result.networkInterfaces) }
                 until: result.left == 0

@@ -14,9 +14,10 @@ symptoms:
   - no new nodes come although more are wanted
   - new instances run but do not join the cluster
 target: account
+region: ${params.region}
 lock: group/${params.group}
 premise:                                  # checked again after approval; if false, the run ends
-  - group-cannot-grow: { group: "${params.group}", region: "${params.region}" }
+  - group-cannot-grow: { group: "${params.group}" }
 parameters:
   group: { type: string, max: 255, description: Name of the Auto Scaling group }
   addSubnets: { type: list, of: string, default: [], max: 6, description: Subnets of the same VPC that have room }
@@ -37,16 +38,16 @@ triggers:
     start: propose
 
 preflight:
-  - { id: group, run: group-state, with: { group: "${params.group}", region: "${params.region}" } }
+  - { id: group, run: group-state, with: { group: "${params.group}" } }
   - when: "!steps.group.stuck"
     finish:
       outcome: no-action
       message: ${params.group} has the ${counted(steps.group.desired, "instance")} it wants, and may grow. Check its autoscaler.
-  - { id: launch, run: group-launch-error, with: { group: "${params.group}", region: "${params.region}" } }
+  - { id: launch, run: group-launch-error, with: { group: "${params.group}" } }
   - id: template                          # a group that names $Latest or a number does not follow the default
     when: steps.launch.cause == "template" && steps.group.followsDefault != ""
     action: aws.call
-    with: { service: ec2, operation: DescribeLaunchTemplates, region: "${params.region}",
+    with: { service: ec2, operation: DescribeLaunchTemplates,
             params: { launchTemplateIds: ["${steps.group.followsDefault}"] } }
     keep: { version: "result.launchTemplates[0].defaultVersionNumber" }
 
@@ -61,8 +62,7 @@ decide:
         : vars.current > 0 && vars.version > 0 ? "template"
         : steps.launch.cause in ["capacity", "addresses"] && size(params.addSubnets) > 0 ? "subnets" : ""
   - when: vars.remedy == "" && steps.launch.cause == "spot"
-    finish: { outcome: handed-over, next: spot-shortage-fallback, with: { group: "${params.group}",
-              region: "${params.region}" },
+    finish: { outcome: handed-over, next: spot-shortage-fallback, with: { group: "${params.group}" },
               message: "${params.group} gets no Spot instances. ${steps.launch.error}" }
   - when: vars.remedy == ""
     finish:
@@ -102,13 +102,13 @@ act:
     when: vars.remedy == "resume"
     gate: Let ${params.group} launch instances again? Someone, or AWS after a day of failures, has suspended that.
     action: aws.call
-    with: { service: autoscaling, operation: ResumeProcesses, region: "${params.region}",
+    with: { service: autoscaling, operation: ResumeProcesses,
             params: { autoScalingGroupName: "${params.group}", scalingProcesses: [Launch] } }
     undo:
       - id: suspend
         title: Suspend launching again
         action: aws.call
-        with: { service: autoscaling, operation: SuspendProcesses, region: "${params.region}",
+        with: { service: autoscaling, operation: SuspendProcesses,
                 params: { autoScalingGroupName: "${params.group}", scalingProcesses: [Launch] } }
   - id: back
     title: Make version ${vars.version} the default of the launch template
@@ -117,13 +117,13 @@ act:
       Launch from version ${vars.version} instead of ${vars.current}? This affects everything that uses this template's
       default.
     action: aws.call
-    with: { service: ec2, operation: ModifyLaunchTemplate, region: "${params.region}",
+    with: { service: ec2, operation: ModifyLaunchTemplate,
             params: { launchTemplateId: "${steps.group.followsDefault}", defaultVersion: "${string(vars.version)}" } }
     undo:
       - id: forward
         title: Set the default version back
         action: aws.call
-        with: { service: ec2, operation: ModifyLaunchTemplate, region: "${params.region}",
+        with: { service: ec2, operation: ModifyLaunchTemplate,
                 params: { launchTemplateId: "${steps.group.followsDefault}", defaultVersion: "${string(vars.current)}" } }
   - id: widen
     title: Give the group more room
@@ -135,12 +135,11 @@ act:
     run: group-widen
     with: { group: "${params.group}", cluster: "${steps.group.cluster}", nodeGroup: "${steps.group.nodeGroup}",
             from: "${steps.group.most}", to: "${vars.remedy == 'maximum' ? vars.most : steps.group.most}",
-            subnets: "${steps.group.subnets}", added: "${vars.remedy == 'subnets' ? params.addSubnets : []}",
-            region: "${params.region}" }
+            subnets: "${steps.group.subnets}", added: "${vars.remedy == 'subnets' ? params.addSubnets : []}" }
 
 verify:
   - { id: full, run: group-fills,
-      with: { group: "${params.group}", most: "${vars.remedy == 'maximum' ? vars.most : 0}", region: "${params.region}" } }
+      with: { group: "${params.group}", most: "${vars.remedy == 'maximum' ? vars.most : 0}" } }
   - finish:
       outcome: done
       message: ${params.group} has the instances it wants. Make the same change in its source code, and check that new nodes join.

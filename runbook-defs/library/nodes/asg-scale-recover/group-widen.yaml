@@ -1,5 +1,6 @@
 block: group-widen
 title: Raise the maximum of a group, or add subnets
+region: ${params.region}
 parameters:
   group: { type: string, description: Its name }
   cluster: { type: string, description: The cluster of a managed node group }
@@ -16,27 +17,27 @@ steps:
     title: Change the Auto Scaling group
     when: params.nodeGroup == ""
     action: aws.call
-    with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",
+    with: { service: autoscaling, operation: UpdateAutoScalingGroup,
             params: { autoScalingGroupName: "${params.group}", maxSize: "${params.to}",
                       vpcZoneIdentifier: "${optional.ofNonZeroValue(vars.widened)}" } }
     undo:
       - id: ownBack
         title: Restore the maximum and subnets, which terminates instances beyond them
         action: aws.call
-        with: { service: autoscaling, operation: UpdateAutoScalingGroup, region: "${params.region}",
+        with: { service: autoscaling, operation: UpdateAutoScalingGroup,
                 params: { autoScalingGroupName: "${params.group}", maxSize: "${params.from}",
                           vpcZoneIdentifier: "${optional.ofNonZeroValue(vars.widened == '' ? '' : params.subnets)}" } }
   - id: managed
     title: Change the node group
     when: params.nodeGroup != ""
     action: aws.call
-    with: { service: eks, operation: UpdateNodegroupConfig, region: "${params.region}",
+    with: { service: eks, operation: UpdateNodegroupConfig,
             params: { clusterName: "${params.cluster}", nodegroupName: "${params.nodeGroup}",
                       scalingConfig: { maxSize: "${params.to}" } } }
     undo:
       - id: managedBack
         title: Set the maximum of the node group back
         action: aws.call
-        with: { service: eks, operation: UpdateNodegroupConfig, region: "${params.region}",
+        with: { service: eks, operation: UpdateNodegroupConfig,
                 params: { clusterName: "${params.cluster}", nodegroupName: "${params.nodeGroup}",
                           scalingConfig: { maxSize: "${params.from}" } } }

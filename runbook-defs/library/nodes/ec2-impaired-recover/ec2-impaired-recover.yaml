@@ -13,9 +13,10 @@ symptoms:
   - server is frozen and SSH does not answer
   - hardware of the host is degraded
 target: account
+region: ${params.region}
 lock: instance/${params.instance}
 premise:                                  # checked again after approval; if false, the run ends
-  - ec2-impaired: { instance: "${params.instance}", region: "${params.region}" }
+  - ec2-impaired: { instance: "${params.instance}" }
 parameters:
   instance: { type: string, pattern: "i-[0-9a-f]{8,17}", description: Its id }
   move: { type: bool, default: false, description: Stop and start it even if a reboot might be enough }
@@ -35,7 +36,7 @@ triggers:
     start: propose
 
 preflight:
-  - { id: checks, run: ec2-checks, with: { instance: "${params.instance}", region: "${params.region}" } }
+  - { id: checks, run: ec2-checks, with: { instance: "${params.instance}" } }
   - id: unchecked
     when: steps.checks.unknown && !steps.checks.host && !steps.checks.system
     finish:
@@ -45,7 +46,7 @@ preflight:
     finish:
       outcome: no-action
       message: ${params.instance} is ${steps.checks.phase} and fails no status check. Investigate its network and its services.
-  - { id: machine, run: ec2-machine, with: { instance: "${params.instance}", region: "${params.region}" } }
+  - { id: machine, run: ec2-machine, with: { instance: "${params.instance}" } }
 
 decide:
   - set: { move: params.move || steps.checks.host }
@@ -91,13 +92,13 @@ act:
       - id: snapshots
         title: Take snapshots of its volumes
         action: aws.call
-        with: { service: ec2, operation: CreateSnapshots, region: "${params.region}",
+        with: { service: ec2, operation: CreateSnapshots,
                 params: { instanceSpecification: { instanceId: "${params.instance}" }, description: "Tasuki ${run.id}" } }
       - id: reboot
         title: Reboot it
         when: "!vars.move"
         action: aws.call
-        with: { service: ec2, operation: RebootInstances, region: "${params.region}",
+        with: { service: ec2, operation: RebootInstances,
                 params: { instanceIds: ["${params.instance}"] } }
         undo: { none: A reboot cannot be undone. }
       - when: vars.move
@@ -105,18 +106,18 @@ act:
           - id: stop                      # undo: started again, when a responder orders it
             title: Stop it, by force if it does not shut down
             action: aws.call
-            with: { service: ec2, operation: StopInstances, region: "${params.region}",
+            with: { service: ec2, operation: StopInstances,
                     params: { instanceIds: ["${params.instance}"], force: true } }
           - id: stopped
             action: aws.call
-            with: { service: ec2, operation: DescribeInstances, region: "${params.region}", waiter: InstanceStopped,
+            with: { service: ec2, operation: DescribeInstances, waiter: InstanceStopped,
                     params: { instanceIds: ["${params.instance}"] } }
             keep: { requests: result.requestIds }
             timeout: 20m
           - id: start
             title: Start it on another host
             action: aws.call
-            with: { service: ec2, operation: StartInstances, region: "${params.region}",
+            with: { service: ec2, operation: StartInstances,
                     params: { instanceIds: ["${params.instance}"] } }
             undo: { none: It was running before the run. }
 
@@ -124,7 +125,7 @@ verify:
   - id: passes
     title: The status checks pass
     action: aws.call
-    with: { service: ec2, operation: DescribeInstanceStatus, region: "${params.region}",
+    with: { service: ec2, operation: DescribeInstanceStatus,
             params: { instanceIds: ["${params.instance}"] } }
     keep:
       ok: >-

@@ -12,9 +12,9 @@ symptoms:
   - personal data of customers has leaked
   - data breach must be reported to the authority
 target: account
+region: ${params.region}
 premise:                                  # checked again after approval; if false, the run ends
-  - exposure-open: { name: "${params.name}", kind: "${params.kind}", anyway: "${params.reportOnly}",
-                     region: "${params.region}" }
+  - exposure-open: { name: "${params.name}", kind: "${params.kind}", anyway: "${params.reportOnly}" }
 parameters:
   name: { type: string, max: 255, description: Name of the bucket or id of the snapshot }
   kind: { type: string, default: bucket, choices: [bucket, ebs-snapshot, db-snapshot, cluster-snapshot],
@@ -49,12 +49,12 @@ triggers:
 steps:
   # Diagnose.
   - { id: access, run: exposure-state,
-      with: { name: "${params.name}", kind: "${params.kind}", region: "${params.region}" } }
+      with: { name: "${params.name}", kind: "${params.kind}" } }
   - when: "!steps.access.open && !params.reportOnly"
     finish:
       outcome: no-action
       message: ${params.name} is not public. If it was, or data was taken otherwise, start again with reportOnly=true.
-  - { id: changes, run: recent-changes, with: { resource: "${params.name}", window: 90d, region: "${params.region}" } }
+  - { id: changes, run: recent-changes, with: { resource: "${params.name}", window: 90d } }
   - id: finding
     when: run.mode == "diagnose"
     finish:
@@ -72,7 +72,7 @@ steps:
     gate: Remove public access to ${params.name}? A website that is served from it stops. No undo opens it again.
     lock: exposure/${params.name}
     run: exposure-close
-    with: { name: "${params.name}", kind: "${params.kind}", region: "${params.region}" }
+    with: { name: "${params.name}", kind: "${params.kind}" }
   - { id: outside, when: steps.access.open, run: exposure-test, with: { name: "${params.name}", kind: "${params.kind}" } }
 
   # Report. The clocks run from when it was known, not from when it is proven.

@@ -1,6 +1,7 @@
 block: exposure-state
 title: Read whether a bucket or snapshot is public
 summary: It reads only the bucket's own settings. A block of the whole account may keep it closed anyway.
+region: ${params.region}
 parameters:
   name: { type: string, description: Its name or id }
   kind: { type: string, description: The kind of resource }
@@ -10,19 +11,19 @@ steps:
     steps:
       - id: acl
         action: aws.call
-        with: { service: s3, operation: GetBucketAcl, region: "${params.region}",
+        with: { service: s3, operation: GetBucketAcl,
                 params: { bucket: "${params.name}" } }
         evidence: The ACL of the bucket
         keep: { open: 'result.grants.exists(g, g.grantee.uri.matches("/(AllUsers|AuthenticatedUsers)$"))' }
       - id: policy
         action: aws.call
-        with: { service: s3, operation: GetBucketPolicyStatus, region: "${params.region}",
+        with: { service: s3, operation: GetBucketPolicyStatus,
                 params: { bucket: "${params.name}" } }
         keep: { open: result.policyStatus.isPublic }
         on-failure: continue
       - id: blocked
         action: aws.call
-        with: { service: s3, operation: GetPublicAccessBlock, region: "${params.region}",
+        with: { service: s3, operation: GetPublicAccessBlock,
                 params: { bucket: "${params.name}" } }
         evidence: What the bucket blocks
         keep:
@@ -34,21 +35,21 @@ steps:
   - id: ebs
     when: params.kind == "ebs-snapshot"
     action: aws.call
-    with: { service: ec2, operation: DescribeSnapshotAttribute, region: "${params.region}",
+    with: { service: ec2, operation: DescribeSnapshotAttribute,
             params: { snapshotId: "${params.name}", attribute: createVolumePermission } }
     evidence: Who may use the snapshot
     keep: { open: 'result.createVolumePermissions.exists(p, p.group == "all")' }
   - id: db
     when: params.kind == "db-snapshot"
     action: aws.call
-    with: { service: rds, operation: DescribeDBSnapshotAttributes, region: "${params.region}",
+    with: { service: rds, operation: DescribeDBSnapshotAttributes,
             params: { dbSnapshotIdentifier: "${params.name}" } }
     evidence: Who may restore the snapshot
     keep: { open: 'result.dbSnapshotAttributesResult.dbSnapshotAttributes.exists(a, "all" in a.attributeValues)' }
   - id: cluster
     when: params.kind == "cluster-snapshot"
     action: aws.call
-    with: { service: rds, operation: DescribeDBClusterSnapshotAttributes, region: "${params.region}",
+    with: { service: rds, operation: DescribeDBClusterSnapshotAttributes,
             params: { dbClusterSnapshotIdentifier: "${params.name}" } }
     evidence: Who may restore the snapshot of the cluster
     keep: { open: 'result.dbClusterSnapshotAttributesResult.dbClusterSnapshotAttributes.exists(a, "all" in a.attributeValues)' }

@@ -14,10 +14,11 @@ symptoms:
   - secret has leaked and must be rotated
   - private key of a certificate was stolen
 target: account
+region: ${params.region}
 max-duration: 6h                          # waits, holds and waiting for responders do not count
 lock: secret/${params.secret}${params.certificate}
 premise:                                  # checked again after approval; if false, the run ends
-  - secret-not-rotated: { secret: "${params.secret}", region: "${params.region}" }
+  - secret-not-rotated: { secret: "${params.secret}" }
 parameters:
   secret: { type: string, default: "", max: 512, description: Name or ARN in Secrets Manager }
   certificate: { type: string, default: "", pattern: "[-a-z0-9.]*", description: Or a Certificate of cert-manager }
@@ -57,7 +58,7 @@ steps:
   - id: secret
     when: params.secret != ""
     run: secret-replace
-    with: { secret: "${params.secret}", region: "${params.region}" }
+    with: { secret: "${params.secret}" }
   - id: key
     when: params.certificate != ""
     target: ${params.cluster.value()}

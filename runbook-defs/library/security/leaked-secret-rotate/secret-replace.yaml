@@ -1,13 +1,14 @@
 block: secret-replace
 title: Give a Secrets Manager secret a new value after approval
 summary: Ends the run in diagnose mode.
+region: ${params.region}
 parameters:
   secret: { type: string, description: Name or ARN }
   region: { type: string, default: "", max: 30, description: Empty for the target's region }
 steps:
   - id: before
     action: aws.call
-    with: { service: secretsmanager, operation: DescribeSecret, region: "${params.region}",
+    with: { service: secretsmanager, operation: DescribeSecret,
             params: { secretId: "${params.secret}" } }
     evidence: The secret before its rotation, without its value
     keep:
@@ -24,7 +25,7 @@ steps:
     steps:
       - id: calls
         action: aws.call
-        with: { service: cloudtrail, operation: LookupEvents, region: "${params.region}", limit: 200,
+        with: { service: cloudtrail, operation: LookupEvents, limit: 200,
                 params: { lookupAttributes: [ { attributeKey: ResourceName, attributeValue: "${id}" } ] } }
         evidence: The last 200 calls about ${id}
         keep:
@@ -54,7 +55,7 @@ steps:
     when: steps.before.rotates
     gate: Rotate ${params.secret} now? Anything that has cached the old value fails until it reads again or is restarted.
     action: aws.call
-    with: { service: secretsmanager, operation: RotateSecret, region: "${params.region}",
+    with: { service: secretsmanager, operation: RotateSecret,
             params: { secretId: "${params.secret}" } }
     undo: { none: A leaked value is never restored. }
   - id: byHand
@@ -68,7 +69,7 @@ steps:
   - id: after
     title: Another version is the current one
     action: aws.call
-    with: { service: secretsmanager, operation: DescribeSecret, region: "${params.region}",
+    with: { service: secretsmanager, operation: DescribeSecret,
             params: { secretId: "${params.secret}" } }
     keep: { current: 'result.versionIdsToStages.filter(id, "AWSCURRENT" in result.versionIdsToStages[id])' }
     until: size(result.current) > 0 && result.current != steps.before.current

@@ -7,6 +7,7 @@ import dev.tasuki.runbook.link.Linked;
 import dev.tasuki.runbook.link.Linker;
 import dev.tasuki.runbook.link.Roles;
 import dev.tasuki.runbook.link.Translations;
+import dev.tasuki.runbook.parse.DefaultRegion;
 import dev.tasuki.runbook.parse.EachFile;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.FileParser;
@@ -117,8 +118,11 @@ public final class FilesChecker {
       Adjustment adjustment,
       Catalogue catalogue,
       Optional<TasukiConfiguration> configuration) {
-    Limits limits = Limits.of(files.stream().flatMap(List::stream).toList(), adjustment.limits());
-    List<Read> read = read(files, file -> limits.filled(adjustment.applied(file)));
+    List<YamlFile> all = files.stream().flatMap(List::stream).toList();
+    Limits limits = Limits.of(all, adjustment.limits());
+    // The steps that a team adds in its settings keep the region that they name.
+    DefaultRegion region = new DefaultRegion(all, catalogue);
+    List<Read> read = read(files, file -> limits.filled(adjustment.applied(region.filled(file))));
     Problems problems = new Problems();
     List<List<ParsedRunbook>> bodies = new ArrayList<>();
     for (int i = 0; i < files.size(); i++) {

@@ -81,6 +81,7 @@ final class PartParser {
     String title = top.text("title").orElse(name);
     var _ = top.word("replaces", Keywords.REPLACED);
     top.skip(LimitsParser.KEY);
+    var _ = top.text(DefaultRegion.KEY);
     Optional<String> summary = top.text("summary");
     List<Parameter> parameters = new ParameterParser(file).parameters(top.entries("parameters"));
     List<YamlNode> items = top.list("steps");

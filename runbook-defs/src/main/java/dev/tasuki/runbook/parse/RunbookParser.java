@@ -50,6 +50,7 @@ final class RunbookParser {
     String owner = owner();
     var _ = top.word("replaces", Keywords.REPLACED);
     top.skip(LimitsParser.KEY);
+    var _ = top.text(DefaultRegion.KEY);
     Optional<String> summary = top.text("summary");
     List<String> symptoms = top.texts("symptoms").stream().map(Scalar::text).toList();
     TargetKind target =

@@ -81,6 +81,7 @@ final class LanguageSchema {
     keys.put("category", text("A word to find it by, such as node."));
     keys.put("owner", ref("group", "The group that keeps it, in quotes: \"@platform-sre\"."));
     keys.put("replaces", REPLACES);
+    keys.put("region", text("The region of each call in this file that takes one and names none."));
     keys.put("summary", text("What it is for, in a sentence or two."));
     keys.put(
         "symptoms", list("What responders observe; used by the search.", text("A short phrase.")));
@@ -142,6 +143,7 @@ final class LanguageSchema {
     keys.put(kind.word(), id(kind.meaning(), SchemaParts.KEBAB));
     keys.put("title", text("The title that is shown; the id if left out."));
     keys.put("replaces", REPLACES);
+    keys.put("region", text("The region of each call in this file that takes one and names none."));
     keys.put("summary", text("What it is for, in a sentence or two."));
     keys.put("parameters", parameters());
     keys.put("limits", limits());
