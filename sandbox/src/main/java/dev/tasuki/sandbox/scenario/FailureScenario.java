@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A scenario file; docs/start/scenarios.md explains each key. */
+/** A scenario file; docs/develop/scenarios.md explains each key. */
 public record FailureScenario(
     String runbook,
     @JsonProperty("proposed-by") Optional<String> proposedBy,
