@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One YAML file of the table, as docs/start/diagnose.md describes it. */
+/** One YAML file of the table, as docs/reference/logs.md describes it. */
 record ErrorFile(
     @Nullable String software,
     List<Integer> ports,

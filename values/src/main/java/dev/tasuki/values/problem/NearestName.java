@@ -39,7 +39,7 @@ public final class NearestName {
         .map(name -> "did you mean \"" + name + "\"?")
         .or(
             () ->
-                known.isEmpty() || known.size() > 25
+                known.isEmpty() || known.size() > 30
                     ? Optional.empty()
                     : Optional.of("known " + what + ": " + String.join(", ", known)));
   }
