@@ -66,7 +66,8 @@
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <!-- What dev.cel is generated for; code generated for 3.25, as Temporal's, runs on it too, not the other way round. -->
     <protobuf.version>4.35.1</protobuf.version>
-    <nimbus-jose-jwt.version>10.5</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>10.6</nimbus-jose-jwt.version>
+    <oauth2-oidc-sdk.version>11.32</oauth2-oidc-sdk.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <!-- PDFBox and the HTTP clients bring different ones, and the archive has room for one. -->
     <commons-logging.version>1.2</commons-logging.version>
@@ -311,6 +312,11 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${nimbus-jose-jwt.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${oauth2-oidc-sdk.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.pdfbox</groupId>

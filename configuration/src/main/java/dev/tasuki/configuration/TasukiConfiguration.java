@@ -154,8 +154,8 @@ public record TasukiConfiguration(
    *
    * @param account name of the configured account it stands in; empty if it is on no cloud
    * @param owner group with {@code @}; empty if none
-   * @param access as who reads
-   * @param change as who changes; absent where nothing is changed
+   * @param access the identity for reads
+   * @param change the identity for changes; absent for a read-only cluster
    * @param pool of the workers that hold its credentials; absent for the default one
    * @param mayChange what may be changed there though it is guarded
    * @param eksName what EKS calls it; absent where it is not on EKS, or nobody said so
@@ -184,7 +184,7 @@ public record TasukiConfiguration(
    * @param accessKeyId with {@code secretAccessKey}, a fixed identity; otherwise the SDK's default
    *     chain
    * @param pool as of a cluster
-   * @param read assumed to read; without it that identity reads itself
+   * @param read the role that is assumed for reads; without one, the worker's own identity reads
    * @param change assumed to change
    */
   public record Account(

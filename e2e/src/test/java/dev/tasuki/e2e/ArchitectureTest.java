@@ -112,7 +112,7 @@ final class ArchitectureTest {
                   "GuardedSockets",
                   "BoundedSockets", /* asks only loopback ports */
                   "AllInOneCommand"),
-          "java.net.URL.open(Connection|Stream)|com.nimbusds..*DefaultResourceRetriever.<init>",
+          "java.net.URL.open(Connection|Stream)|com.nimbusds..*(DefaultResourceRetriever.<init>|HTTPRequest.send|Metadata.resolve)",
               Set.of());
 
   private static DescribedPredicate<JavaClass> in(String... packages) {

@@ -59,10 +59,17 @@ final class CodeFlowProvider implements AutoCloseable {
           Response.json(
               200,
               Map.of(
-                  "issuer", url(),
-                  "jwks_uri", url() + "/keys",
-                  "authorization_endpoint", url() + "/authorize",
-                  "token_endpoint", url() + "/token"));
+                  "issuer",
+                  url(),
+                  // Malformed, and of no concern to a sign-in.
+                  "service_documentation",
+                  "see the wiki",
+                  "jwks_uri",
+                  url() + "/keys",
+                  "authorization_endpoint",
+                  url() + "/authorize",
+                  "token_endpoint",
+                  url() + "/token"));
       case "/keys" -> Response.json(200, new JWKSet(key).toJSONObject());
       case "/authorize" -> authorize(request.parameters());
       case "/token" -> exchange(request);

@@ -5,14 +5,28 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.hash.Hashing;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.as.AuthorizationServerMetadata;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
 import dev.tasuki.configuration.TasukiConfiguration;
-import dev.tasuki.configuration.WebUi;
 import dev.tasuki.configuration.console.ConsoleLinks;
 import dev.tasuki.configuration.console.ConsoleSettings;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.policy.ApiSettings;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
@@ -21,16 +35,12 @@ import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
-import java.util.Base64;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /** Signs members in to the console with OpenID Connect: the code flow, with PKCE. */
 @Singleton
@@ -51,7 +61,7 @@ public final class BrowserLogins {
   public record Started(String url, String secret) {}
 
   private record Client(
-      ApiSettings.Issuer issuer, String id, Optional<String> secret, String callback) {}
+      ApiSettings.Issuer issuer, String id, Optional<String> secret, URI callback) {}
 
   BrowserLogins(
       TasukiConfiguration configuration,
@@ -73,19 +83,22 @@ public final class BrowserLogins {
   public Started start() {
     Client client = client();
     String secret = ConsoleSessions.unguessable();
-    URI endpoint = endpoint(client, discovery(client), "authorization_endpoint");
-    String query =
-        form(
-            Map.of(
-                "response_type", "code",
-                "client_id", client.id(),
-                "redirect_uri", client.callback(),
-                "scope", client.issuer().matchesSub() ? "openid email" : "openid email profile",
-                "state", hash("state " + secret),
-                "nonce", hash("nonce " + secret),
-                "code_challenge", hash(hash("verifier " + secret)),
-                "code_challenge_method", "S256"));
-    return new Started(endpoint + (endpoint.getRawQuery() == null ? "?" : "&") + query, secret);
+    try {
+      URI endpoint = documents.discovery(client.issuer()).getAuthorizationEndpointURI();
+      Scope scope =
+          Scope.parse(client.issuer().matchesSub() ? "openid email" : "openid email profile");
+      AuthenticationRequest request =
+          new AuthenticationRequest.Builder(
+                  ResponseType.CODE, scope, new ClientID(client.id()), client.callback())
+              .endpointURI(IssuerDocuments.secure("authorization_endpoint", endpoint))
+              .state(new State(hash("state " + secret)))
+              .nonce(new Nonce(hash("nonce " + secret)))
+              .codeChallenge(verifier(secret), CodeChallengeMethod.S256)
+              .build();
+      return new Started(request.toURI().toString(), secret);
+    } catch (IOException e) {
+      throw unreachable(client, String.valueOf(e.getMessage()));
+    }
   }
 
   /**
@@ -100,7 +113,7 @@ public final class BrowserLogins {
         secret
             .filter(it -> SecretComparison.same(answer.apply("state"), hash("state " + it)))
             .orElseThrow(() -> refused(Text.of("console.other-browser")));
-    if (answer.apply("code").isEmpty()) {
+    if (answer.apply("code").isBlank()) {
       throw denied(answer.apply("error"), answer.apply("error_description"));
     }
     Client client = client();
@@ -121,29 +134,8 @@ public final class BrowserLogins {
   }
 
   private String idToken(Client client, String code, String secret) {
-    JsonNode discovery = discovery(client);
-    Map<String, String> fields =
-        new TreeMap<>(
-            Map.of(
-                "grant_type", "authorization_code",
-                "code", code,
-                "client_id", client.id(),
-                "redirect_uri", client.callback(),
-                "code_verifier", hash("verifier " + secret)));
-    // Basic authentication is the default of the standard, and what Okta's clients are made with.
-    JsonNode methods = discovery.path("token_endpoint_auth_methods_supported");
-    boolean basic =
-        methods.isEmpty()
-            || methods.valueStream().anyMatch(it -> it.asText().equals("client_secret_basic"));
-    Optional<String> authorization =
-        client.secret().filter(_ -> basic).map(it -> basic(client.id(), it));
-    client.secret().filter(_ -> !basic).ifPresent(it -> fields.put("client_secret", it));
     try {
-      JsonNode said =
-          Json.mapper()
-              .readTree(
-                  documents.post(
-                      endpoint(client, discovery, "token_endpoint"), form(fields), authorization));
+      JsonNode said = Json.mapper().readTree(documents.post(tokenRequest(client, code, secret)));
       if (!said.path("id_token").isTextual()) {
         throw denied(
             said.path("error").asText("no id_token"), said.path("error_description").asText());
@@ -157,27 +149,29 @@ public final class BrowserLogins {
     }
   }
 
-  private JsonNode discovery(Client client) {
-    String url = client.issuer().url().replaceFirst("/$", "") + "/.well-known/openid-configuration";
-    try {
-      return Json.mapper()
-          .readTree(documents.retrieveResource(URI.create(url).toURL()).getContent());
-    } catch (IOException e) {
-      throw unreachable(client, String.valueOf(e.getMessage()));
+  private TokenRequest tokenRequest(Client client, String code, String secret) throws IOException {
+    AuthorizationServerMetadata provider = documents.discovery(client.issuer());
+    URI endpoint = IssuerDocuments.secure("token_endpoint", provider.getTokenEndpointURI());
+    ClientID id = new ClientID(client.id());
+    var grant =
+        new AuthorizationCodeGrant(
+            new AuthorizationCode(code), client.callback(), verifier(secret));
+    if (client.secret().isEmpty()) {
+      return new TokenRequest.Builder(endpoint, id, grant).build();
     }
-  }
-
-  private static URI endpoint(Client client, JsonNode discovery, String name) {
-    try {
-      URI url = new URI(discovery.path(name).asText());
-      if (client.issuer().isSpelled(discovery.path("issuer").asText())
-          && PrivateUrls.isPrivate(url)) {
-        return url;
-      }
-      throw unreachable(client, "issuer %s, %s %s".formatted(discovery.path("issuer"), name, url));
-    } catch (URISyntaxException e) {
-      throw unreachable(client, name + ": " + e.getReason());
-    }
+    Secret password = new Secret(client.secret().get());
+    // Basic authentication is the default of the standard, and what Okta's clients are made with.
+    List<ClientAuthenticationMethod> methods = provider.getTokenEndpointAuthMethods();
+    boolean basic =
+        methods == null
+            || methods.isEmpty()
+            || methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC);
+    return new TokenRequest.Builder(
+            endpoint,
+            basic ? new ClientSecretBasic(id, password) : new ClientSecretPost(id, password),
+            grant)
+        .customParameter("client_id", client.id())
+        .build();
   }
 
   private Client client() {
@@ -193,20 +187,12 @@ public final class BrowserLogins {
                                 issuer,
                                 signIn.clientId().orElse(issuer.audience()),
                                 signIn.clientSecret().map(secrets::find),
-                                console.origin() + CALLBACK)))
+                                URI.create(console.origin() + CALLBACK))))
         .orElseThrow(() -> refused(Text.of("console.no-issuer")));
   }
 
-  private static String basic(String id, String secret) {
-    String pair = WebUi.encoded(id) + ":" + WebUi.encoded(secret);
-    return "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static String form(Map<String, String> fields) {
-    return fields.entrySet().stream()
-        .map(field -> field.getKey() + "=" + WebUi.encoded(field.getValue()))
-        .sorted()
-        .collect(Collectors.joining("&"));
+  private static CodeVerifier verifier(String secret) {
+    return new CodeVerifier(hash("verifier " + secret));
   }
 
   private static String hash(String text) {

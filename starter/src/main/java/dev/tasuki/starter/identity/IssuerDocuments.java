@@ -2,7 +2,13 @@ package dev.tasuki.starter.identity;
 
 import com.nimbusds.jose.util.Resource;
 import com.nimbusds.jose.util.ResourceRetriever;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.as.AuthorizationServerMetadata;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import dev.tasuki.configuration.outbound.Outbound;
+import dev.tasuki.configuration.policy.ApiSettings.Issuer;
 import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
@@ -15,9 +21,11 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Calls an OpenID provider for its discovery, keys and tokens. That is rare, so no client is kept.
@@ -27,6 +35,13 @@ record IssuerDocuments(Outbound outbound) implements ResourceRetriever {
   private static final Duration ANSWER = Duration.ofSeconds(8);
   private static final int LARGEST_BYTES = 256 * 1024;
   private static final int MOST_REDIRECTS = 3;
+  private static final Set<String> USED_FIELDS =
+      Set.of(
+          "issuer",
+          "jwks_uri",
+          "authorization_endpoint",
+          "token_endpoint",
+          "token_endpoint_auth_methods_supported");
 
   private interface Exchange {
     String with(HttpClient http)
@@ -39,14 +54,50 @@ record IssuerDocuments(Outbound outbound) implements ResourceRetriever {
         exchange(http -> document(http, URI.create(first.toString()))), "application/json");
   }
 
-  /** The answer to a form, whatever its status: a refusal says why in its body. */
-  String post(URI url, String form, Optional<String> authorization) throws IOException {
+  static URI discoveryUrl(Issuer issuer) {
+    return URI.create(issuer.url().replaceFirst("/$", "") + "/.well-known/openid-configuration");
+  }
+
+  /** The discovery document, which must name this issuer. */
+  AuthorizationServerMetadata discovery(Issuer issuer) throws IOException {
+    try {
+      var document = JSONObjectUtils.parse(exchange(http -> document(http, discoveryUrl(issuer))));
+      // A mistake in a field that Tasuki does not use must not lock members out.
+      document.keySet().retainAll(USED_FIELDS);
+      AuthorizationServerMetadata metadata = AuthorizationServerMetadata.parse(document);
+      if (!issuer.isSpelled(metadata.getIssuer().getValue())) {
+        throw refused("issuer", metadata.getIssuer());
+      }
+      return metadata;
+    } catch (ParseException | IllegalArgumentException e) {
+      throw new IOException("discovery: " + e.getMessage(), e);
+    }
+  }
+
+  /** An address from a discovery document. Keys and tokens must not travel in the clear. */
+  static URI secure(String field, @Nullable URI url) throws IOException {
+    if (url == null || !PrivateUrls.isPrivate(url)) {
+      throw refused(field, url);
+    }
+    return url;
+  }
+
+  private static IOException refused(String field, @Nullable Object value) {
+    return new IOException(
+        "its discovery names another issuer, or an address without https: %s"
+            .formatted(field + "=" + value));
+  }
+
+  /** The answer to a token request, whatever its status: a refusal says why in its body. */
+  String post(TokenRequest token) throws IOException {
+    HTTPRequest form = token.toHTTPRequest();
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(url)
+        HttpRequest.newBuilder(form.getURI())
             .header("Content-Type", "application/x-www-form-urlencoded")
             .header("Accept", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(form));
-    authorization.ifPresent(value -> request.header("Authorization", value));
+            .POST(HttpRequest.BodyPublishers.ofString(form.getBody()));
+    Optional.ofNullable(form.getAuthorization())
+        .ifPresent(value -> request.header("Authorization", value));
     return exchange(http -> send(http, request).body());
   }
 

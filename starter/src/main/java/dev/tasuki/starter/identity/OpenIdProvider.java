@@ -1,6 +1,5 @@
 package dev.tasuki.starter.identity;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -12,22 +11,18 @@ import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.Resource;
-import com.nimbusds.jose.util.ResourceRetriever;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.policy.ApiSettings.Issuer;
-import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
-import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.net.URL;
 import java.text.ParseException;
 import java.time.Clock;
@@ -56,7 +51,7 @@ final class OpenIdProvider {
 
   private final Issuer issuer;
   private final Clock clock;
-  private final ResourceRetriever http;
+  private final IssuerDocuments http;
   private final DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
 
   OpenIdProvider(Issuer issuer, Outbound outbound, Clock clock) {
@@ -138,13 +133,10 @@ final class OpenIdProvider {
 
   private URL firstAddress() {
     try {
-      return URI.create(
-              issuer
-                  .keys()
-                  .orElseGet(
-                      () ->
-                          issuer.url().replaceFirst("/$", "")
-                              + "/.well-known/openid-configuration"))
+      return issuer
+          .keys()
+          .map(URI::create)
+          .orElseGet(() -> IssuerDocuments.discoveryUrl(issuer))
           .toURL();
     } catch (MalformedURLException e) {
       throw new IllegalStateException("the configuration lets only URLs through", e);
@@ -152,19 +144,9 @@ final class OpenIdProvider {
   }
 
   private Resource keys(URL first) throws IOException {
-    Resource answer = http.retrieveResource(first);
-    if (issuer.keys().isPresent()) {
-      return answer;
-    }
-    JsonNode discovery = Json.mapper().readTree(answer.getContent());
-    try {
-      URI keys = new URI(discovery.path("jwks_uri").asText());
-      if (!issuer.isSpelled(discovery.path("issuer").asText()) || !PrivateUrls.isPrivate(keys)) {
-        throw new IOException("its discovery names another issuer, or keys without https");
-      }
-      return http.retrieveResource(keys.toURL());
-    } catch (URISyntaxException e) {
-      throw new IOException("jwks_uri: " + e.getReason(), e);
-    }
+    return http.retrieveResource(
+        issuer.keys().isPresent()
+            ? first
+            : IssuerDocuments.secure("jwks_uri", http.discovery(issuer).getJWKSetURI()).toURL());
   }
 }

@@ -1,6 +1,5 @@
 package dev.tasuki.starter.run;
 
-import dev.tasuki.configuration.policy.Verb;
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
@@ -12,8 +11,6 @@ import dev.tasuki.protocol.api.StartRequest;
 import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.telemetry.LogFields;
-import dev.tasuki.record.Mode;
-import dev.tasuki.record.Target;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.library.BundleOrigin;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
@@ -27,7 +24,6 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.library.Runbooks;
-import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.lock.RunLocks;
 import dev.tasuki.starter.plan.PlannedGates;
 import dev.tasuki.starter.plan.Plans;
@@ -46,12 +42,10 @@ import dev.tasuki.workflows.run.slack.FinalUpdateWorkflow;
 import io.temporal.common.SearchAttributes;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -62,10 +56,7 @@ import org.slf4j.MDC;
 public final class Runs {
   private static final Logger LOG = LoggerFactory.getLogger(Runs.class);
 
-  private static final int REASON = 1_000;
-
-  private final Runbooks runbooks;
-  private final ConfiguredTargets targets;
+  private final StartRequests requests;
   private final PlannedGates gates;
   private final TemporalRuns temporal;
   private final SearchableNamespace namespace;
@@ -102,8 +93,7 @@ public final class Runs {
       Clock clock,
       boolean announce,
       Locale language) {
-    this.runbooks = runbooks;
-    this.targets = targets;
+    this.requests = new StartRequests(runbooks, targets, occasions, allowances);
     this.gates = gates;
     this.temporal = temporal;
     this.namespace = namespace;
@@ -396,60 +386,6 @@ public final class Runs {
    * @throws RunbookException as {@link #start(Person, StartRequest, Optional)}
    */
   public RunStart allowed(Person person, StartRequest request, Optional<String> requestId) {
-    if (person.groups().isEmpty() && !Allowances.isClient(person)) {
-      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("no-group-only", person.name()));
-    }
-    StartableRunbook named = runbooks.get(request.runbook());
-    Mode mode = mode(request.mode());
-    Optional<RingRunbook> ring = targets.overRing(named, request, mode);
-
-    Target target =
-        ring.map(RingRunbook::target)
-            .orElseGet(() -> targets.choose(named.definition(), request.target()));
-    StartableRunbook runbook = ring.isPresent() ? ring.get() : named.on(target);
-    request.definition().ifPresent(shown -> checkShown(runbook, shown));
-    // A ring is refused as a whole, not at the wave that the person may not start.
-    for (Target one : ring.map(RingRunbook::targets).orElse(List.of(target))) {
-      allowances.check(
-          person, Verb.ofMode(mode.word()), named.definition().id(), one.environment());
-      allowances.checkTarget(person, target.name());
-      targets.checkSystems(named.pin(), one, mode);
-    }
-    String reason = Bounded.whole("reason", request.reason().orElse(""), REASON);
-    String cause = requestId.orElseGet(() -> UUID.randomUUID().toString());
-    return new RunStart(
-        runbook,
-        target,
-        request.parameters(),
-        person,
-        mode,
-        reason,
-        Optional.empty(),
-        List.of("person", person.name(), cause, runbook.definition().id(), target.name()),
-        "",
-        occasions.of(person, request, target));
-  }
-
-  private static void checkShown(StartableRunbook runbook, String shown) {
-    String loaded = runbook.pin().digest();
-    if (!shown.equals(loaded)) {
-      throw new RunbookException(
-          RunbookError.RUNBOOK_CHANGED,
-          Text.of("plan-you-saw", Bounded.line(shown, 80), runbook.definition().id(), loaded));
-    }
-  }
-
-  private static Mode mode(Optional<String> word) {
-    if (word.isEmpty()) {
-      return Mode.DRY_RUN;
-    }
-    return Arrays.stream(Mode.values())
-        .filter(mode -> mode.word().equals(word.get()))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.USAGE_WRONG,
-                    Text.of("there-no-mode", Bounded.line(word.get(), 40))));
+    return requests.allowed(person, request, requestId);
   }
 }

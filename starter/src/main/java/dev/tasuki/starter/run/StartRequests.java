@@ -1,0 +1,83 @@
+package dev.tasuki.starter.run;
+
+import dev.tasuki.configuration.policy.Verb;
+import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.api.StartRequest;
+import dev.tasuki.protocol.policy.Allowances;
+import dev.tasuki.record.Mode;
+import dev.tasuki.record.Target;
+import dev.tasuki.runs.signed.Person;
+import dev.tasuki.starter.library.Runbooks;
+import dev.tasuki.starter.library.StartableRunbook;
+import dev.tasuki.starter.ring.RingRunbook;
+import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Checks a request to start a run against the policy, and resolves its runbook and target. */
+record StartRequests(
+    Runbooks runbooks, ConfiguredTargets targets, RunOccasions occasions, Allowances allowances) {
+  private static final int REASON = 1_000;
+
+  RunStart allowed(Person person, StartRequest request, Optional<String> requestId) {
+    if (person.groups().isEmpty() && !Allowances.isClient(person)) {
+      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("no-group-only", person.name()));
+    }
+    StartableRunbook named = runbooks.get(request.runbook());
+    Mode mode = mode(request.mode());
+    Optional<RingRunbook> ring = targets.overRing(named, request, mode);
+
+    Target target =
+        ring.map(RingRunbook::target)
+            .orElseGet(() -> targets.choose(named.definition(), request.target()));
+    StartableRunbook runbook = ring.isPresent() ? ring.get() : named.on(target);
+    request.definition().ifPresent(shown -> checkShown(runbook, shown));
+    // A ring is refused as a whole, not at the wave that the person may not start.
+    for (Target one : ring.map(RingRunbook::targets).orElse(List.of(target))) {
+      allowances.check(
+          person, Verb.ofMode(mode.word()), named.definition().id(), one.environment());
+      allowances.checkTarget(person, target.name());
+      targets.checkSystems(named.pin(), one, mode);
+    }
+    String reason = Bounded.whole("reason", request.reason().orElse(""), REASON);
+    String cause = requestId.orElseGet(() -> UUID.randomUUID().toString());
+    return new RunStart(
+        runbook,
+        target,
+        request.parameters(),
+        person,
+        mode,
+        reason,
+        Optional.empty(),
+        List.of("person", person.name(), cause, runbook.definition().id(), target.name()),
+        "",
+        occasions.of(person, request, target));
+  }
+
+  private static void checkShown(StartableRunbook runbook, String shown) {
+    String loaded = runbook.pin().digest();
+    if (!shown.equals(loaded)) {
+      throw new RunbookException(
+          RunbookError.RUNBOOK_CHANGED,
+          Text.of("plan-you-saw", Bounded.line(shown, 80), runbook.definition().id(), loaded));
+    }
+  }
+
+  private static Mode mode(Optional<String> word) {
+    if (word.isEmpty()) {
+      return Mode.DRY_RUN;
+    }
+    return Arrays.stream(Mode.values())
+        .filter(mode -> mode.word().equals(word.get()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new RunbookException(
+                    RunbookError.USAGE_WRONG,
+                    Text.of("there-no-mode", Bounded.line(word.get(), 40))));
+  }
+}
