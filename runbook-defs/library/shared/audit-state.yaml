@@ -1,6 +1,6 @@
 block: audit-state
 title: Check a trail and the AWS Config recorder for faults
-# No shipped runbook runs this block any more. It stays for the runbooks of teams.
+# Deprecated: it keeps working for the runbooks of teams, but is no longer improved.
 parameters:
   trail: { type: string, description: Name or ARN; empty for none }
   recorder: { type: string, description: Its name; * for any; empty for none }

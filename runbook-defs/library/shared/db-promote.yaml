@@ -1,7 +1,7 @@
 block: db-promote
 title: Fail a database over once, and wait for the new writer
+# Deprecated: it keeps working for the runbooks of teams, but is no longer improved.
 summary: The caller provides the gate, the lock and the guard db-has-heir.
-# No shipped runbook runs this block any more. It stays for the runbooks of teams.
 region: ${params.region}
 parameters:
   database: { type: name, description: Its identifier }

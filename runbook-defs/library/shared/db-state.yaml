@@ -1,9 +1,9 @@
 block: db-state
 title: Find the writer of a database and its failover target
+# Deprecated: it keeps working for the runbooks of teams, but is no longer improved.
 summary: >-
   Reads a cluster of Aurora, RDS, DocumentDB or Neptune, or an RDS instance. For a member of a cluster it reads
   the cluster. Writer and standby of a Multi-AZ instance have no names, so their zones stand for them.
-# No shipped runbook runs this block any more. It stays for the runbooks of teams.
 parameters:
   database: { type: name, description: Its identifier }
   isCluster: { type: bool, description: The identifier is that of a cluster }

@@ -1,6 +1,6 @@
 block: lambda-limit-raise
 title: Raise one limit of a function after approval
-# No shipped runbook runs this block any more. It stays for the runbooks of teams.
+# Deprecated: it keeps working for the runbooks of teams, but is no longer improved.
 region: ${params.region}
 parameters:
   name: { type: string, description: Of the function }

@@ -1,7 +1,7 @@
 block: network-drift
 title: Compare a security group, network ACL or route table with an earlier state
+# Deprecated: it keeps working for the runbooks of teams, but is no longer improved.
 summary: The earlier state comes from AWS Config. Each rule becomes one line of text, which approvers read and blocks restore.
-# No shipped runbook runs this block any more. It stays for the runbooks of teams.
 parameters:
   resource: { type: string, description: Its id }
   goodAt: { type: timestamp, description: A time at which it was correct }

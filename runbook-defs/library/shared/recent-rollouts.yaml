@@ -1,5 +1,6 @@
 block: recent-rollouts
 title: List recent rollouts
+# Deprecated: it keeps working for the runbooks of teams, but is no longer improved.
 summary: Finds new revisions of Deployments by their ReplicaSets. A rollback creates no ReplicaSet, so it is not found.
 parameters:
   namespace: { type: name, description: The namespace to check }

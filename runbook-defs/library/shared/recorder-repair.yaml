@@ -1,6 +1,6 @@
 block: recorder-repair
 title: Recreate the AWS Config delivery channel and start the recorder
-# No shipped runbook runs this block any more. It stays for the runbooks of teams.
+# Deprecated: it keeps working for the runbooks of teams, but is no longer improved.
 region: ${params.region}
 parameters:
   recorder: { type: string, description: Its name }

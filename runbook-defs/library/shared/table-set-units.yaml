@@ -1,6 +1,6 @@
 block: table-set-units
 title: Set the capacity units of a table or index
-# No shipped runbook runs this block any more. It stays for the runbooks of teams.
+# Deprecated: it keeps working for the runbooks of teams, but is no longer improved.
 region: ${params.region}
 parameters:
   table: { type: string, description: Its name }

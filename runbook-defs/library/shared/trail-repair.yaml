@@ -1,6 +1,6 @@
 block: trail-repair
 title: Recreate or correct a trail, and start it
-# No shipped runbook runs this block any more. It stays for the runbooks of teams.
+# Deprecated: it keeps working for the runbooks of teams, but is no longer improved.
 region: ${params.region}
 parameters:
   trail: { type: string, description: Name or ARN }
