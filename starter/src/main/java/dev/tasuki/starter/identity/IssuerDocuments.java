@@ -70,7 +70,7 @@ record IssuerDocuments(Outbound outbound) implements ResourceRetriever {
       }
       return metadata;
     } catch (ParseException | IllegalArgumentException e) {
-      throw new IOException("discovery: " + e.getMessage(), e);
+      throw new IOException(discoveryUrl(issuer) + ": " + e.getMessage(), e);
     }
   }
 
