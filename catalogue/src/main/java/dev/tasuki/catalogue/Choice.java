@@ -1,6 +1,7 @@
 package dev.tasuki.catalogue;
 
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +19,21 @@ public sealed interface Choice permits ContractFacts, Choice.Missing, Choice.Unk
     }
 
     public String message() {
-      return "the action \"%s\" needs the input \"%s\"".formatted(action, input);
+      return text().english();
     }
 
     public Optional<String> hint() {
+      return hintText().map(Text::english);
+    }
+
+    public Text text() {
+      return Text.of("action.input-missing", action, input);
+    }
+
+    public Optional<Text> hintText() {
       return known.isEmpty() || known.size() > 24
           ? Optional.empty()
-          : Optional.of("write one of: " + String.join(", ", known));
+          : Optional.of(Text.of("write.one-of", String.join(", ", known)));
     }
   }
 
@@ -52,26 +61,35 @@ public sealed interface Choice permits ContractFacts, Choice.Missing, Choice.Unk
     }
 
     public String message() {
+      return text().english();
+    }
+
+    public Optional<String> hint() {
+      return hintText().map(Text::english);
+    }
+
+    public Text text() {
       if (refusal.isPresent()) {
-        return "the action \"%s\" refuses \"%s\": %s".formatted(action, value, refusal.get());
+        return Text.of("action.refuses", action, value, Text.unkeyed(refusal.get()));
       }
-      return "the action \"%s\"%s knows no %s \"%s\""
-          .formatted(action, beside.isEmpty() ? "" : " with " + beside, input, shortened(value));
+      return beside.isEmpty()
+          ? Text.of("action.variant-unknown", action, input, shortened(value))
+          : Text.of("action.variant-unknown-with", action, beside, input, shortened(value));
     }
 
     /** The nearest value, else all of them if they are few. */
-    public Optional<String> hint() {
-      Optional<String> near =
-          NearestName.of(value, known).map(name -> "did you mean \"" + name + "\"?");
-      Optional<String> all =
+    public Optional<Text> hintText() {
+      Optional<Text> near = NearestName.of(value, known).map(NearestName::proposal);
+      Optional<Text> all =
           known.isEmpty() || known.size() > 40
               ? Optional.empty()
-              : Optional.of("write one of: " + String.join(", ", known));
-      Optional<String> first = near.or(() -> all);
+              : Optional.of(Text.of("write.one-of", String.join(", ", known)));
+      Optional<Text> first = near.or(() -> all);
       if (otherwise.isEmpty()) {
         return first;
       }
-      return Optional.of(first.map(hint -> hint + "; " + otherwise.get()).orElse(otherwise.get()));
+      Text last = Text.unkeyed(otherwise.get());
+      return Optional.of(first.map(hint -> hint.then(last)).orElse(last));
     }
 
     private static String shortened(String text) {

@@ -1,6 +1,7 @@
 package dev.tasuki.catalogue;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.values.message.Text;
 
 /** The kind of place a run works in. */
 public enum TargetKind {
@@ -20,5 +21,14 @@ public enum TargetKind {
   /** As it is written in a runbook. */
   public String word() {
     return word;
+  }
+
+  /** As messages name it. */
+  public Text text() {
+    return switch (this) {
+      case CLUSTER -> Text.of("word.cluster");
+      case ACCOUNT -> Text.of("word.account");
+      case NONE -> Text.of("word.none");
+    };
   }
 }

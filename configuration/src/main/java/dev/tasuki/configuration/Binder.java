@@ -2,6 +2,7 @@ package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.MappingReader;
@@ -46,9 +47,7 @@ public final class Binder {
   private <T> T bind(Function<Binder, T> record) {
     T bound = record.apply(this);
     yaml.done();
-    yaml.blankKeys()
-        .forEach(
-            key -> warnOfBlank(key, "\"%s\" has no value, and counts as left out".formatted(key)));
+    yaml.blankKeys().forEach(key -> warnOfBlank(key, Text.of("blank.left-out", key)));
     return bound;
   }
 
@@ -60,41 +59,41 @@ public final class Binder {
    */
   public boolean isBlank(String key, String meaning) {
     if (yaml.isBlank(key)) {
-      warnOfBlank(key, "\"%s\" has no value, and counts as %s".formatted(key, meaning));
+      warnOfBlank(key, Text.of("blank.counts-as", key, meaning));
     }
     return yaml.isBlank(key);
   }
 
-  private void warnOfBlank(String key, String message) {
+  private void warnOfBlank(String key, Text message) {
     Place place = yaml.keyPlace(key);
     if (yaml.problems().sorted().stream().noneMatch(problem -> problem.place().equals(place))) {
       yaml.problems()
           .add(
               Problem.warning(RunbookError.CONFIGURATION_INVALID, place, message)
-                  .withHint("write its value, or remove the key"));
+                  .withHint(Text.of("blank.hint")));
     }
   }
 
   /** Binds a mapping that messages call {@code what}; absent if it is no mapping. */
-  public <T> Optional<T> bind(YamlNode node, String what, Function<Binder, T> record) {
+  public <T> Optional<T> bind(YamlNode node, Text what, Function<Binder, T> record) {
     return MappingReader.of(node, what, yaml.problems())
         .map(inner -> new Binder(inner, folder, references).bind(record));
   }
 
   /** A section that may be absent. */
   public <T> Optional<T> optional(String key, Function<Binder, T> record) {
-    return yaml.find(key).flatMap(node -> bind(node, "\"" + key + "\"", record));
+    return yaml.find(key).flatMap(node -> bind(node, Text.of("subject.quoted", key), record));
   }
 
   /** A section of which everything has a default: left out, it is read as an empty one. */
   public <T> T section(String key, Function<Binder, T> record) {
     return optional(key, record)
-        .or(() -> bind(new YamlNode.Mapping(yaml.place(), List.of()), key, record))
+        .or(() -> bind(new YamlNode.Mapping(yaml.place(), List.of()), Text.literal(key), record))
         .orElseThrow();
   }
 
   /** A list of records, each called {@code what} in messages. */
-  public <T> List<T> list(String key, String what, Function<Binder, T> record) {
+  public <T> List<T> list(String key, Text what, Function<Binder, T> record) {
     return yaml.list(key).stream().flatMap(item -> bind(item, what, record).stream()).toList();
   }
 
@@ -102,17 +101,17 @@ public final class Binder {
    * Records by their kebab-case names.
    *
    * @param any what messages call any of them, such as {@code "a cluster"}
-   * @param beforeName what stands before the name of one, such as {@code "the cluster "}
+   * @param one what they call the one of a name, such as {@code "the cluster prod-a"}
    */
   public <T> SortedMap<String, T> named(
-      String key, String any, String beforeName, BiFunction<String, Binder, T> record) {
+      String key, Text any, Function<String, Text> one, BiFunction<String, Binder, T> record) {
     ValueForm<String> form = ValueForms.name(any);
     return entries(
         key,
         entry ->
             form.read(entry.key(), this)
                 .flatMap(
-                    name -> bind(entry.value(), beforeName + name, in -> record.apply(name, in))));
+                    name -> bind(entry.value(), one.apply(name), in -> record.apply(name, in))));
   }
 
   /** Entries by name, where names or values have a form of their own. */
@@ -162,28 +161,28 @@ public final class Binder {
   }
 
   /** Refuses a list that is written and has no value in it. */
-  public void refuseEmpty(String key, String message, String hint) {
+  public void refuseEmpty(String key, Text message, Text hint) {
     if (has(key) && texts(key).isEmpty()) {
       refuse(key, message, hint);
     }
   }
 
-  public void refuse(String key, String message, String hint) {
+  public void refuse(String key, Text message, Text hint) {
     refuse(yaml.keyPlace(key), message, hint);
   }
 
-  public void refuse(Place place, String message, String hint) {
+  public void refuse(Place place, Text message, Text hint) {
     yaml.problems()
         .add(Problem.error(RunbookError.CONFIGURATION_INVALID, place, message).withHint(hint));
   }
 
   /** Refuses a value that is no {@code expected}, and gives none. */
-  public <T> Optional<T> isNo(Scalar value, String expected, String hint) {
-    refuse(value.place(), "\"%s\" is no %s".formatted(value.text(), expected), hint);
+  public <T> Optional<T> isNo(Scalar value, Text expected, Text hint) {
+    refuse(value.place(), Text.of("value.wrong-form", value.text(), expected), hint);
     return Optional.empty();
   }
 
-  public void wrongKind(String what, YamlNode found, String expected) {
+  public void wrongKind(Text what, YamlNode found, Text expected) {
     yaml.problems().add(MappingReader.wrongKind(what, found, expected));
   }
 

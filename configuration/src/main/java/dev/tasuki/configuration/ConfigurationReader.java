@@ -32,6 +32,7 @@ import dev.tasuki.configuration.targets.TargetsReader;
 import dev.tasuki.configuration.temporal.TemporalReader;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
@@ -68,15 +69,18 @@ public final class ConfigurationReader {
 
   private static final int LAST_PORT = 65_535;
   public static final ValueForm<Integer> PORT =
-      ValueForm.number(5, 1, LAST_PORT, "port", "write a number from 1 to " + LAST_PORT);
+      ValueForm.number(5, 1, LAST_PORT, Text.of("noun.port"), Text.of("write.range", 1, LAST_PORT));
   private static final ValueForm<Integer> CACHED_RUNS =
       ValueForm.number(
           6,
           WorkerSettings.FEWEST_CACHED_RUNS,
           WorkerSettings.MOST_CACHED_RUNS,
-          "number of runs to keep in memory",
-          "write a number from %d to %d; the default is 300"
-              .formatted(WorkerSettings.FEWEST_CACHED_RUNS, WorkerSettings.MOST_CACHED_RUNS));
+          Text.of("noun.runs"),
+          Text.of(
+              "write.range-with-default",
+              WorkerSettings.FEWEST_CACHED_RUNS,
+              WorkerSettings.MOST_CACHED_RUNS,
+              300));
 
   private ConfigurationReader() {}
 
@@ -140,7 +144,10 @@ public final class ConfigurationReader {
         file.map(path -> path.toAbsolutePath().getParent())
             .orElseGet(() -> Path.of("").toAbsolutePath());
     Problems problems = new Problems();
-    return MappingReader.of(whole.entry("outbound").orElseThrow().value(), "\"outbound\"", problems)
+    return MappingReader.of(
+            whole.entry("outbound").orElseThrow().value(),
+            Text.of("subject.quoted", "outbound"),
+            problems)
         .map(
             yaml ->
                 Binder.file(yaml, folder, in -> OutboundReader.outbound(in, environment))
@@ -169,7 +176,7 @@ public final class ConfigurationReader {
       FileVersion version,
       Map<String, String> variables,
       Problems problems) {
-    return MappingReader.of(root, "tasuki.yml", problems)
+    return MappingReader.of(root, Text.literal("tasuki.yml"), problems)
         .map(
             yaml ->
                 Binder.file(
@@ -225,7 +232,11 @@ public final class ConfigurationReader {
             bundled
                 ? in.section("runbooks", runbooks -> runbooks.required("bundle", ValueForms::path))
                 : Optional.empty(),
-            in.named("freezes", "a freeze", "the freeze ", FreezesReader::freeze),
+            in.named(
+                "freezes",
+                Text.of("noun.freeze"),
+                name -> Text.of("subject.freeze", name),
+                FreezesReader::freeze),
             in.section("storms", StormsReader::storms),
             in.optional("readiness", ReadinessReader::readiness),
             in.section("pods", PodWorkReader::pods),
@@ -238,14 +249,15 @@ public final class ConfigurationReader {
                 "masking",
                 masking -> masking.values("patterns", ConfigurationReader::maskedPattern)),
             in.section("telemetry", TelemetrySettings::read),
-            in.named("databases", "a database", "the database ", DeclaredDatabase::read));
+            in.named(
+                "databases",
+                Text.of("noun.database"),
+                name -> Text.of("subject.database", name),
+                DeclaredDatabase::read));
 
     OnCallScheduleReader.checkSystems(people, read.systems(), in);
     if (read.bundle().isPresent() && read.keys().reviewing().isEmpty()) {
-      in.refuse(
-          "runbooks",
-          "\"runbooks\" names a bundle, and no key under keys.reviewing could have signed it",
-          "add the public key of who reviews: tasuki keys new --reviewing");
+      in.refuse("runbooks", Text.of("keys.no-reviewer"), Text.of("keys.no-reviewer.hint"));
     }
     return read;
   }
@@ -261,10 +273,7 @@ public final class ConfigurationReader {
   private static Optional<String> maskedPattern(YamlNode.Scalar pattern, Binder in) {
     return Masks.isUsablePattern(pattern.text())
         ? Optional.of(pattern.text())
-        : in.isNo(
-            pattern,
-            "pattern to mask",
-            "write a regular expression of RE2 that matches no empty text");
+        : in.isNo(pattern, Text.of("noun.masking-pattern"), Text.of("masking.pattern.hint"));
   }
 
   private static Links links(Binder in, Listen starter) {
@@ -274,7 +283,7 @@ public final class ConfigurationReader {
   }
 
   private static WorkerSettings worker(Binder in) {
-    in.refuseEmpty("pools", "the worker serves no pool", "name at least one, such as [default]");
+    in.refuseEmpty("pools", Text.of("worker.no-pool"), Text.of("worker.no-pool.hint", "[default]"));
     return new WorkerSettings(
         in.yaml().text("host").orElse(LOOPBACK),
         in.value("management-port", PORT).orElse(WORKER_MANAGEMENT_PORT),
@@ -290,9 +299,7 @@ public final class ConfigurationReader {
     int management = in.value("management-port", PORT).orElse(STARTER_MANAGEMENT_PORT);
     if (port == management) {
       in.refuse(
-          "management-port",
-          "\"management-port\" of starter is its port %d as well".formatted(port),
-          "write another port");
+          "management-port", Text.of("starter.same-port", port), Text.of("starter.same-port.hint"));
     }
     return new Listen(in.yaml().text("host").orElse(LOOPBACK), port, management);
   }

@@ -2,6 +2,7 @@ package dev.tasuki.configuration;
 
 import dev.tasuki.incidents.model.IncidentView;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -32,19 +33,25 @@ public final class CrossReferences {
 
   /** What a name stands for. As the form of a value: a name that the file has to declare. */
   public enum Kind implements ValueForm<String> {
-    CLUSTER("cluster"),
-    ACCOUNT("account"),
-    TARGET("cluster or account"),
-    MEMBER("member under people"),
-    GROUP("group under people"),
-    APPROVER("group under people"),
-    ISSUER("issuer under api"),
-    INTEGRATION("integration under alerts");
+    CLUSTER,
+    ACCOUNT,
+    TARGET,
+    MEMBER,
+    GROUP,
+    APPROVER,
+    ISSUER,
+    INTEGRATION;
 
-    private final String word;
-
-    Kind(String word) {
-      this.word = word;
+    private Text noun() {
+      return switch (this) {
+        case CLUSTER -> Text.of("word.cluster");
+        case ACCOUNT -> Text.of("word.account");
+        case TARGET -> Text.of("noun.cluster-or-account");
+        case MEMBER -> Text.of("noun.member");
+        case GROUP, APPROVER -> Text.of("noun.group.people");
+        case ISSUER -> Text.of("noun.declared-issuer");
+        case INTEGRATION -> Text.of("noun.alerts");
+      };
     }
 
     @Override
@@ -93,11 +100,11 @@ public final class CrossReferences {
             Problem.error(
                 RunbookError.CONFIGURATION_INVALID,
                 use.scalar().place(),
-                "\"%s\" is no %s of this file".formatted(name, use.kind().word));
+                Text.of("name.undeclared", name, use.kind().noun()));
         problems.add(
-            NearestName.hint(name, names, "names")
+            NearestName.hint(name, names, Text.of("known.names"))
                 .map(problem::withHint)
-                .orElse(problem.withHint("declare it, or leave this out")));
+                .orElse(problem.withHint(Text.of("name.undeclared.hint"))));
       }
     }
   }

@@ -2,6 +2,7 @@ package dev.tasuki.configuration;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -216,12 +217,10 @@ final class EnvironmentOverrides {
       if (!known.contains(name) && sections.keySet().stream().anyMatch(name::startsWith)) {
         Problem problem =
             Problem.warning(
-                RunbookError.KEY_UNKNOWN,
-                Place.ofFile(name),
-                "the variable \"" + name + "\" overrides no key and is ignored");
+                RunbookError.KEY_UNKNOWN, Place.ofFile(name), Text.of("variable.ignored", name));
         problems.add(
             NearestName.of(name, known)
-                .map(near -> problem.withHint("did you mean \"" + near + "\"?"))
+                .map(near -> problem.withHint(Text.of("name.nearest", near)))
                 .orElse(problem));
       }
     }

@@ -4,6 +4,7 @@ import dev.tasuki.configuration.outbound.OutboundSettings;
 import dev.tasuki.configuration.secret.Keys;
 import dev.tasuki.configuration.secret.KeysReader;
 import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,11 +19,13 @@ import java.util.stream.Stream;
 /** Reads {@code journal}. */
 final class JournalSettingsReader {
   private static final ValueForm<String> BUCKET =
-      ValueForm.matching("[a-z0-9][a-z0-9.-]{2,62}", "name of a bucket", "write it without s3://");
+      ValueForm.matching(
+          "[a-z0-9][a-z0-9.-]{2,62}", Text.of("noun.bucket"), Text.of("journal.bucket.hint"));
   private static final ValueForm<String> PREFIX =
-      ValueForm.matching("[\\w-]+(/[\\w-]+)*", "prefix of objects", "write it like tasuki/journal");
+      ValueForm.matching(
+          "[\\w-]+(/[\\w-]+)*", Text.of("noun.object-prefix"), Text.of("journal.prefix.hint"));
   private static final ValueForm<Integer> DAYS =
-      ValueForm.number(5, 1, 36_500, "number of days", "write a number from 1 to 36500");
+      ValueForm.number(5, 1, 36_500, Text.of("noun.day-count"), Text.of("write.range", 1, 36500));
 
   private JournalSettingsReader() {}
 
@@ -35,17 +38,14 @@ final class JournalSettingsReader {
     if (Stream.of("folder", "s3", "postgresql").filter(in::has).count() != 1) {
       in.refuse(
           in.yaml().place(),
-          "the journal needs exactly one store",
-          "write one of folder, s3 and postgresql");
+          Text.of("journal.needs-one-store"),
+          Text.of("journal.needs-one-store.hint"));
     }
     SortedMap<String, String> verifying = KeysReader.publicKeys(in, "verifying", new TreeMap<>());
     if (verifying.values().stream()
         .anyMatch(
             key -> keys.verifying().containsValue(key) || keys.reviewing().containsValue(key))) {
-      in.refuse(
-          "verifying",
-          "workers hold the journal's key, so it cannot be a starter's or a reviewer's",
-          "make another one: tasuki keys new --journal");
+      in.refuse("verifying", Text.of("journal.key-shared"), Text.of("journal.key-shared.hint"));
     }
     return new JournalSettings(
         stores.isEmpty() ? new JournalSettings.InFolder(in.folder()) : stores.getFirst(),
@@ -93,8 +93,8 @@ final class JournalSettingsReader {
             // Without its line, which may hold a password.
             in.refuse(
                 Place.ofFile(value.place().file()),
-                "journal.postgresql.url is no JDBC URL, or holds a password",
-                "write jdbc:postgresql://HOST/DATABASE");
+                Text.of("journal.wrong-url"),
+                Text.of("journal.wrong-url.hint"));
           }
           return Optional.of(value.text());
         };

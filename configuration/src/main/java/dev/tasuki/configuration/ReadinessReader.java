@@ -3,6 +3,7 @@ package dev.tasuki.configuration;
 import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.configuration.policy.ApiReader;
 import dev.tasuki.record.Mode;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -18,9 +19,9 @@ final class ReadinessReader {
   private static final ValueForm<LocalTime> TIME =
       ValueForm.time(
           text -> LocalTime.parse(text, DateTimeFormatter.ofPattern("H:mm")),
-          "time of day",
-          "write one such as \"03:00\"");
-  private static final ValueForm<String> RUNBOOK = ValueForms.name("a runbook");
+          Text.of("noun.time"),
+          Text.of("write.quoted-example", "03:00"));
+  private static final ValueForm<String> RUNBOOK = ValueForms.name(Text.of("noun.runbook"));
   private static final SortedMap<String, Mode> MODES =
       new TreeMap<>(Map.of("diagnose", Mode.DIAGNOSE, "dry-run", Mode.DRY_RUN));
 
@@ -34,14 +35,14 @@ final class ReadinessReader {
         in.yaml().word("mode", MODES).orElse(Mode.DRY_RUN),
         in.values("runbooks", RUNBOOK),
         in.values("targets", Kind.TARGET),
-        in.list("samples", "a sample", ReadinessReader::sample));
+        in.list("samples", Text.of("subject.a.sample"), ReadinessReader::sample));
   }
 
   /** Temporal takes names, and no offsets. */
   private static Optional<ZoneId> zone(Scalar value, Binder in) {
     return ZoneId.getAvailableZoneIds().contains(value.text())
         ? Optional.of(ZoneId.of(value.text()))
-        : in.isNo(value, "time zone", "write its IANA name, such as Asia/Tokyo or UTC");
+        : in.isNo(value, Text.of("noun.zone"), Text.of("schedule.zone-unknown.hint"));
   }
 
   private static ReadinessSettings.Sample sample(Binder in) {

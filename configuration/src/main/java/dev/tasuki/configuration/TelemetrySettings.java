@@ -2,6 +2,7 @@ package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.systems.RequestsReader;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +44,7 @@ public record TelemetrySettings(boolean jsonLogs, Optional<Traces> traces) {
       return RequestsReader.header(entry.key(), in)
           .flatMap(_ -> ValueForms.secret("secret-headers").read(value, in));
     }
-    in.wrongKind(entry.name(), entry.value(), "text");
+    in.wrongKind(Text.literal(entry.name()), entry.value(), Text.of("yaml.kind.text"));
     return Optional.empty();
   }
 }

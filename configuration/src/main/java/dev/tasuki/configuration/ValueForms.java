@@ -1,6 +1,7 @@
 package dev.tasuki.configuration;
 
 import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.type.MomentText;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
@@ -19,35 +20,35 @@ public final class ValueForms {
 
   public static final ValueForm<String> POOL =
       ValueForm.matching(
-          KEBAB_CASE, "name of a pool", "names are kebab-case, such as \"production\"");
+          KEBAB_CASE,
+          Text.of("noun.name-of", Text.of("noun.pool")),
+          Text.of("name.kebab-case.hint", "production"));
   public static final ValueForm<String> REGION =
       ValueForm.matching(
-          "[a-z]{2}(?:-[a-z]+)+-\\d", "AWS region", "write one such as ap-northeast-1");
+          "[a-z]{2}(?:-[a-z]+)+-\\d",
+          Text.of("noun.region"), Text.of("write.example", "ap-northeast-1"));
   public static final ValueForm<String> EKS_NAME =
       ValueForm.matching(
-          "[A-Za-z0-9][A-Za-z0-9_-]{0,99}", "name of an EKS cluster", "write it as EKS has it");
+          "[A-Za-z0-9][A-Za-z0-9_-]{0,99}", Text.of("noun.eks"), Text.of("access.eks-name.hint"));
   public static final ValueForm<ZoneId> ZONE =
-      ValueForm.time(ZoneId::of, "time zone", "write one such as \"Asia/Tokyo\" or \"UTC\"");
+      ValueForm.time(ZoneId::of, Text.of("noun.zone"), Text.of("write.zone", "Asia/Tokyo", "UTC"));
 
   private ValueForms() {}
 
-  public static ValueForm<String> name(String ofWhat) {
+  public static ValueForm<String> name(Text ofWhat) {
     return ValueForm.matching(
-        KEBAB_CASE, "name of " + ofWhat, "names are kebab-case, such as \"prod-a\"");
+        KEBAB_CASE, Text.of("noun.name-of", ofWhat), Text.of("name.kebab-case.hint", "prod-a"));
   }
 
   public static Optional<Instant> instant(Scalar value, Binder in) {
     return MomentText.parse(value.text())
-        .or(() -> in.isNo(value, "point in time", MomentText.mend(value.text())));
+        .or(() -> in.isNo(value, Text.of("noun.moment"), MomentText.mend(value.text())));
   }
 
   public static Optional<String> url(Scalar value, Binder in) {
     return isWebUrl(value.text())
         ? Optional.of(value.text())
-        : in.isNo(
-            value,
-            "http or https URL",
-            "write one such as https://tasuki.example.com, without user and password");
+        : in.isNo(value, Text.of("noun.url"), Text.of("write.url", "https://tasuki.example.com"));
   }
 
   private static boolean isWebUrl(String text) {
@@ -69,7 +70,8 @@ public final class ValueForms {
     try {
       return Optional.of(in.folder().resolve(value.text()).normalize());
     } catch (InvalidPathException e) {
-      return in.<Path>isNo(value, "path", "write a path").or(() -> Optional.of(in.folder()));
+      return in.<Path>isNo(value, Text.of("noun.path"), Text.of("write.path"))
+          .or(() -> Optional.of(in.folder()));
     }
   }
 
@@ -80,24 +82,22 @@ public final class ValueForms {
    */
   public static ValueForm<SecretReference> secret(String key) {
     ValueForm<String> text =
-        secret(
-            key,
-            "env:[A-Za-z_][A-Za-z0-9_]*|file:/.+",
-            "write where the secret is: env:NAME or file:/absolute/path");
+        secret(key, "env:[A-Za-z_][A-Za-z0-9_]*|file:/.+", Text.of("secret.no-reference.hint"));
     return (value, in) -> text.read(value, in).map(SecretReference::new);
   }
 
   /** Likewise, for references of another form. */
-  public static ValueForm<String> secret(String key, String pattern, String hint) {
+  public static ValueForm<String> secret(String key, String pattern, Text hint) {
     return (value, in) -> {
       if (value.text().matches(pattern)) {
         return Optional.of(value.text());
       }
       Place place = value.place();
-      String where = place.line() > 0 ? " in line " + place.line() : "";
       in.refuse(
           Place.ofFile(place.file()),
-          "\"%s\"%s is no reference to a secret (its value is not shown)".formatted(key, where),
+          place.line() > 0
+              ? Text.of("secret.no-reference-in-line", key, place.line())
+              : Text.of("secret.no-reference", key),
           hint);
       return Optional.empty();
     };

@@ -16,6 +16,7 @@ import dev.tasuki.runs.breaker.StormLimits;
 import dev.tasuki.runs.breaker.Storms;
 import dev.tasuki.runs.signed.BreakGlass;
 import dev.tasuki.runs.signed.ContainFirst;
+import dev.tasuki.testing.JapaneseProblems;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -56,6 +57,7 @@ class ConfigurationReaderTest {
     assertThat(loaded.configuration()).isEmpty();
     assertThat(rendered(loaded, mistake))
         .isEqualTo(Files.readString(mistake.resolve("expected.txt")));
+    JapaneseProblems.assertTranslated(loaded.problems());
   }
 
   @Test

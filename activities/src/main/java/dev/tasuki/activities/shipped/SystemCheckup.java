@@ -17,8 +17,8 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.doctor.Diagnosis.Condition;
-import dev.tasuki.values.message.Sentences;
-import dev.tasuki.values.problem.ProblemText;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.ErrorText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -40,10 +40,12 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
       SystemClient client = apis.systems().client(system);
       system.secrets().keySet().forEach(client::secret);
       return read(client).isEmpty()
-          ? found(Condition.LEFT_OUT, "no secret of it is missing; nothing was sent to it")
-          : found(Condition.GOOD, "it answers a read as it is configured");
-    } catch (SystemFailure | RunbookException e) {
-      return found(Condition.DEGRADED, String.valueOf(e.getMessage()));
+          ? found(Condition.LEFT_OUT, Text.of("doctor.unasked").in(language))
+          : found(Condition.GOOD, Text.of("doctor.good").in(language));
+    } catch (SystemFailure e) {
+      return found(Condition.DEGRADED, e.how().text().in(language));
+    } catch (RunbookException e) {
+      return found(Condition.DEGRADED, ErrorText.of(e, language));
     }
   }
 
@@ -115,11 +117,6 @@ public record SystemCheckup(NamedSystem system, MonitoringApis apis, Locale lang
   }
 
   private List<Diagnosis> found(Condition condition, String text) {
-    return List.of(
-        new Diagnosis(
-            part(),
-            condition,
-            ProblemText.in(Sentences.in(text, language), language),
-            Optional.empty()));
+    return List.of(new Diagnosis(part(), condition, text, Optional.empty()));
   }
 }

@@ -2,9 +2,11 @@ package dev.tasuki.catalogue.value;
 
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.MomentText;
+import dev.tasuki.values.type.TypeText;
 import dev.tasuki.values.type.ValueType;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,7 +59,7 @@ public final class AnswerCompletion {
    *
    * @param path from the answer on, such as {@code items[0].redy}; empty for the answer itself
    */
-  public record Flaw(String path, String message, Optional<String> hint) {}
+  public record Flaw(String path, Text message, Optional<Text> hint) {}
 
   /**
    * Completes an answer of a call.
@@ -147,8 +149,8 @@ public final class AnswerCompletion {
         flaws.add(
             new Flaw(
                 at(path, shortened(name)),
-                "%s has no field \"%s\"".formatted(structure.name(), shortened(name)),
-                NearestName.hint(name, names, "fields")));
+                Text.of("answer.field-unknown", structure.name(), shortened(name)),
+                NearestName.hint(name, names, Text.of("known.fields"))));
       }
     }
     SortedMap<String, Object> values = new TreeMap<>();
@@ -186,27 +188,29 @@ public final class AnswerCompletion {
     flaws.add(
         new Flaw(
             path,
-            "%s is %s, expected %s"
-                .formatted(
-                    path.isEmpty() ? "the answer" : "\"" + path + "\"", kind(given), word(type)),
+            Text.of(
+                "value.wrong-kind",
+                path.isEmpty() ? Text.of("subject.the-answer") : Text.of("subject.quoted", path),
+                kind(given),
+                word(type)),
             Optional.empty()));
     return preset(path, type);
   }
 
-  private static String word(ValueType type) {
+  private static Text word(ValueType type) {
     if (type instanceof ValueType.Span) {
-      return "a duration such as \"90s\"";
+      return Text.of("expected.duration.such", "90s");
     }
     return type instanceof ValueType.Moment
-        ? "a timestamp such as \"2026-11-22T09:00:00Z\""
-        : type.word();
+        ? Text.of("expected.timestamp", "2026-11-22T09:00:00Z")
+        : TypeText.of(type);
   }
 
-  private static String kind(Object given) {
+  private static Text kind(Object given) {
     return switch (given) {
-      case Map<?, ?> map -> "a mapping";
-      case List<?> list -> "a list";
-      default -> "\"" + shortened(String.valueOf(given)) + "\"";
+      case Map<?, ?> map -> Text.of("yaml.kind.mapping");
+      case List<?> list -> Text.of("yaml.kind.list");
+      default -> Text.of("subject.quoted", shortened(String.valueOf(given)));
     };
   }
 

@@ -1,7 +1,9 @@
 package dev.tasuki.catalogue.value;
 
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
+import dev.tasuki.values.type.SizeUnit;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.WholeMatch;
 import java.math.BigDecimal;
@@ -31,7 +33,7 @@ public final class InputLimits {
   }
 
   /** The first limit that a value does not keep. */
-  public record BrokenLimit(LimitKind kind, String message) {}
+  public record BrokenLimit(LimitKind kind, Text message) {}
 
   /**
    * What is wrong with a value that has the right type.
@@ -44,14 +46,17 @@ public final class InputLimits {
       if (!input.words().isEmpty() && !input.words().contains(text)) {
         return broken(
             LimitKind.WORDS,
-            "the input \"%s\" is \"%s\", expected one of: %s"
-                .formatted(input.name(), shown.apply(text), String.join(", ", input.words())));
+            Text.of(
+                "input.not-one-of",
+                input.name(),
+                shown.apply(text),
+                String.join(", ", input.words())));
       }
       if (input.pattern().filter(pattern -> !WholeMatch.fits(pattern, text)).isPresent()) {
         return broken(
             LimitKind.PATTERN,
-            "the input \"%s\" is \"%s\", which does not match %s"
-                .formatted(input.name(), shown.apply(text), input.pattern().get()));
+            Text.of(
+                "input.does-not-match", input.name(), shown.apply(text), input.pattern().get()));
       }
     }
     if (!type.equals(input.type())) {
@@ -59,19 +64,19 @@ public final class InputLimits {
     }
     return switch (value) {
       case String text when type instanceof ValueType.Span ->
-          bounds(text, "", written -> DurationText.parse(written).orElseThrow());
-      case String text -> size(text.codePointCount(0, text.length()), " characters");
-      case Collection<?> items -> size(items.size(), " items");
-      case Object number -> size(number, "");
+          bounds(text, SizeUnit.NONE, written -> DurationText.parse(written).orElseThrow());
+      case String text -> size(text.codePointCount(0, text.length()), SizeUnit.CHARACTERS);
+      case Collection<?> items -> size(items.size(), SizeUnit.ITEMS);
+      case Object number -> size(number, SizeUnit.NONE);
     };
   }
 
-  private Optional<BrokenLimit> size(Object number, String unit) {
+  private Optional<BrokenLimit> size(Object number, SizeUnit unit) {
     return bounds(new BigDecimal(number.toString()).toPlainString(), unit, BigDecimal::new);
   }
 
   private <T extends Comparable<T>> Optional<BrokenLimit> bounds(
-      String written, String unit, Function<String, T> parser) {
+      String written, SizeUnit unit, Function<String, T> parser) {
     T value = parser.apply(written);
     if (input.min().map(parser).filter(min -> value.compareTo(min) < 0).isEmpty()
         && input.max().map(parser).filter(max -> value.compareTo(max) > 0).isEmpty()) {
@@ -79,16 +84,23 @@ public final class InputLimits {
     }
     return broken(
         LimitKind.BOUNDS,
-        "the input \"%s\" is %s, expected %s%s%s"
-            .formatted(
-                input.name(),
-                shown.apply(written + unit),
-                input.min().map(min -> "at least " + min).orElse(""),
-                input.min().isPresent() && input.max().isPresent() ? " and " : "",
-                input.max().map(max -> "at most " + max).orElse("") + unit));
+        Text.of(
+            "value.wrong-kind",
+            Text.of("subject.input", input.name()),
+            unit.of(shown.apply(written)),
+            range(unit)));
   }
 
-  private static Optional<BrokenLimit> broken(LimitKind kind, String message) {
+  private Text range(SizeUnit unit) {
+    String min = input.min().orElse("");
+    String max = input.max().orElse("");
+    if (max.isEmpty()) {
+      return unit.atLeast(min);
+    }
+    return min.isEmpty() ? unit.atMost(max) : unit.between(min, max);
+  }
+
+  private static Optional<BrokenLimit> broken(LimitKind kind, Text message) {
     return Optional.of(new BrokenLimit(kind, message));
   }
 }

@@ -1,11 +1,12 @@
 package dev.tasuki.catalogue.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.catalogue.value.AnswerCompletion.Completed;
-import dev.tasuki.catalogue.value.AnswerCompletion.Flaw;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +57,12 @@ class AnswerCompletionTest {
     Completed completed = nodes(Map.of("items", List.of(Map.of(), Map.of("redy", true))));
 
     assertThat(completed.flaws())
+        .extracting(
+            AnswerCompletion.Flaw::path,
+            flaw -> flaw.message().english(),
+            flaw -> flaw.hint().map(Text::english))
         .containsExactly(
-            new Flaw(
+            tuple(
                 "items[1].redy",
                 "kubernetes.Node has no field \"redy\"",
                 Optional.of("did you mean \"ready\"?")));
@@ -69,7 +74,7 @@ class AnswerCompletionTest {
         nodes(Map.of("items", List.of(Map.of("ready", "yes", "created", "today"))));
 
     assertThat(completed.flaws())
-        .extracting(Flaw::message)
+        .extracting(flaw -> flaw.message().english())
         .containsExactlyInAnyOrder(
             "\"items[0].ready\" is \"yes\", expected bool",
             "\"items[0].created\" is \"today\", expected a timestamp such as"
@@ -79,7 +84,7 @@ class AnswerCompletionTest {
   @Test
   void anAnswerThatIsNoMappingIsSaidToBeNone() {
     assertThat(nodes("all well").flaws())
-        .extracting(Flaw::message)
+        .extracting(flaw -> flaw.message().english())
         .containsExactly("the answer is \"all well\", expected kubernetes.ListOfNode");
   }
 

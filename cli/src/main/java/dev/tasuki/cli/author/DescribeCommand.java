@@ -10,7 +10,6 @@ import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.problem.ProblemText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +89,7 @@ public final class DescribeCommand extends LibraryCommand {
     if (!checked.ok()) {
       List<String> complaints =
           checked.complaints().stream()
-              .map(complaint -> ProblemText.in(complaint.text(), terminal().language()))
+              .map(complaint -> complaint.whole().in(terminal().language()))
               .toList();
       throw new CliException(
           ExitCode.WRONG_USAGE, complaints.stream().collect(Collectors.joining("\n  ")));

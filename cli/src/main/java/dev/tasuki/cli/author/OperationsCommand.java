@@ -15,7 +15,6 @@ import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.cli.TextTable;
 import dev.tasuki.values.message.Sentences;
-import dev.tasuki.values.problem.ProblemText;
 import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Locale;
@@ -87,8 +86,8 @@ public final class OperationsCommand extends TerminalCommand {
     if (CallAws.CONTRACT.choose(with) instanceof Choice.Unknown unknown) {
       throw new CliException(
           ExitCode.NO,
-          Stream.concat(Stream.of(unknown.message()), unknown.hint().stream())
-              .map(said -> ProblemText.in(said, terminal().language()))
+          Stream.concat(Stream.of(unknown.text()), unknown.hintText().stream())
+              .map(said -> said.in(terminal().language()))
               .collect(Collectors.joining("\n")));
     }
     return CallAws.CONTRACT.facts(with);

@@ -8,6 +8,7 @@ import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.alert.AlertSettings.Hmac;
 import dev.tasuki.configuration.alert.AlertSettings.SqsQueue;
 import dev.tasuki.configuration.policy.ChannelsReader;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -20,17 +21,17 @@ public final class IntegrationsReader {
   private static final ValueForm<String> HEADER =
       ValueForm.matching(
           "[A-Za-z][-A-Za-z0-9_]{0,99}",
-          "name of an HTTP header",
-          "write a name such as X-Api-Key");
+          Text.of("noun.http-header"),
+          Text.of("integration.header.hint"));
   private static final ValueForm<String> TOPIC =
       ValueForm.matching(
           "arn:aws(?:-cn|-us-gov)?:sns:[a-z]{2}(?:-[a-z]+)+-\\d:\\d{12}:[-\\w]{1,256}(?:\\.fifo)?",
-          "ARN of an SNS topic", "write an ARN such as arn:aws:sns:eu-west-1:123456789012:alarms");
+          Text.of("noun.sns-topic"), Text.of("integration.topic.hint"));
   private static final ValueForm<String> SERVICE =
       ValueForm.matching(
           "[-a-z0-9]+/[-a-z0-9]+:[0-9]{1,5}(/[-\\w]+)*",
-          "Service with its port",
-          "write one such as monitoring/alertmanager:9093");
+          Text.of("noun.service-with-port"),
+          Text.of("write.example", "monitoring/alertmanager:9093"));
   private static final List<String> CARRIERS = List.of("sns", "sqs");
   private static final List<String> MAPPED =
       List.of(
@@ -79,7 +80,7 @@ public final class IntegrationsReader {
     String reader = content.orElse(source);
     if (sns) {
       in.refuseEmpty(
-          "topics", "\"%s\" is empty".formatted("topics"), "list the topics that may send");
+          "topics", Text.of("value.empty", "topics"), Text.of("integration.topics.hint"));
     }
     return new AlertSettings(
         carrier ? Optional.empty() : in.value("token-header", HEADER),
@@ -125,7 +126,10 @@ public final class IntegrationsReader {
     if (window
         .filter(time -> time.toSeconds() < 1 || time.compareTo(Duration.ofDays(1)) > 0)
         .isPresent()) {
-      in.refuse("window", "\"window\" is not between 1s and 24h", "write a time such as 15m");
+      in.refuse(
+          "window",
+          Text.of("integration.window-out-of-bounds"),
+          Text.of("integration.window-out-of-bounds.hint"));
     }
     return window;
   }
@@ -166,8 +170,8 @@ public final class IntegrationsReader {
         || form.signed().contains(HmacForm.ID) == form.idHeader().isEmpty()) {
       in.refuse(
           in.yaml().place(),
-          "the signed text \"%s\" does not fit the headers".formatted(form.signed()),
-          "\"signed\" needs the body, the timestamp exactly with \"timestamp-header\", and the id exactly with \"id-header\"");
+          Text.of("integration.signed-text-unfit", form.signed()),
+          Text.of("integration.signed-text-unfit.hint"));
     }
     return form;
   }

@@ -4,6 +4,7 @@ import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.runs.breaker.StormLimits;
 import dev.tasuki.runs.breaker.Storms;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,7 +22,11 @@ public final class StormsReader {
     StormLimits general = limits(in, StormLimits.DEFAULT);
     return new Storms(
         general,
-        in.named("runbooks", "a runbook", "the storms of ", (_, own) -> limits(own, general)));
+        in.named(
+            "runbooks",
+            Text.of("noun.runbook"),
+            name -> Text.of("subject.storms", name),
+            (_, own) -> limits(own, general)));
   }
 
   private static StormLimits limits(Binder in, StormLimits defaults) {
@@ -33,8 +38,8 @@ public final class StormsReader {
   }
 
   private static Optional<Integer> number(Binder in, String key, int most) {
-    String hint = "write a whole number from 1 to " + most;
-    return in.value(key, ValueForm.number(6, 1, most, "number for " + key, hint));
+    Text hint = Text.of("write.whole", 1, most);
+    return in.value(key, ValueForm.number(6, 1, most, Text.of("noun.number", key), hint));
   }
 
   public static Optional<Duration> duration(Binder in, String key, Duration shortest) {
@@ -42,8 +47,8 @@ public final class StormsReader {
     if (duration.filter(d -> d.compareTo(shortest) < 0 || d.compareTo(LONGEST) > 0).isPresent()) {
       in.refuse(
           in.yaml().find(key).orElseThrow().place(),
-          "%s is out of bounds".formatted(key),
-          "write a duration from %s to 24h".formatted(DurationText.write(shortest)));
+          Text.of("setting.out-of-bounds", key),
+          Text.of("write.duration", DurationText.write(shortest), "24h"));
     }
     return duration;
   }

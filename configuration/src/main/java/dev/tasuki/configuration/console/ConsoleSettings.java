@@ -5,6 +5,7 @@ import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.secret.SecretReference;
 import dev.tasuki.configuration.systems.PrivateUrls;
+import dev.tasuki.values.message.Text;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,10 +45,7 @@ public record ConsoleSettings(String origin, Optional<SignIn> signIn) {
       return Optional.empty();
     }
     if (!PrivateUrls.isPrivate(url) || !url.getRawPath().isEmpty() || url.getRawQuery() != null) {
-      in.refuse(
-          "url",
-          "\"%s\" is no %s".formatted(url, "https URL"),
-          "write console.url with https and without a path, such as https://tasuki.example.com");
+      in.refuse("url", Text.of("url.not-https", url), Text.of("console.url.hint"));
     }
     return Optional.of(
         new ConsoleSettings(origin(url), issuer.map(name -> new SignIn(name, clientId, secret))));

@@ -8,6 +8,7 @@ import dev.tasuki.configuration.customise.RunbookSettings.Point;
 import dev.tasuki.configuration.customise.RunbookSettings.Start;
 import dev.tasuki.configuration.customise.RunbookSettings.Triggers;
 import dev.tasuki.configuration.customise.RunbookSettings.Values;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
@@ -44,7 +45,7 @@ public final class RunbookSettingsReader {
   }
 
   private static <T> Optional<T> bind(Binder in, Entry entry, Function<Binder, T> record) {
-    return in.bind(entry.value(), "\"" + entry.name() + "\"", record);
+    return in.bind(entry.value(), Text.of("subject.quoted", entry.name()), record);
   }
 
   private static RunbookSettings runbook(Scalar id, Binder in, Collection<String> environments) {
@@ -60,9 +61,9 @@ public final class RunbookSettingsReader {
     if (!environments.contains(name.text())) {
       in.refuse(
           name.place(),
-          "no cluster or account is in the environment \"%s\", so that this holds nowhere"
-              .formatted(name.text()),
-          NearestName.hint(name.text(), environments, "names").orElse("remove it"));
+          Text.of("environment.empty", name.text()),
+          NearestName.hint(name.text(), environments, Text.of("known.names"))
+              .orElse(Text.of("hint.remove-it")));
     }
   }
 
@@ -79,10 +80,7 @@ public final class RunbookSettingsReader {
   private static Values narrowedValues(Binder in) {
     if (in.yaml().unread().stream().anyMatch(entry -> entry.name().equals("steps"))) {
       in.yaml().skip("steps");
-      in.refuse(
-          "steps",
-          "own steps are added for all targets",
-          "move \"steps\" up, and give the step a condition such as when: target.environment == \"production\"");
+      in.refuse("steps", Text.of("own-steps.per-target"), Text.of("own-steps.per-target.hint"));
     }
     return values(in);
   }
@@ -149,10 +147,7 @@ public final class RunbookSettingsReader {
         && step.entry("finally").isEmpty()) {
       return Optional.of(new OwnStep(point, block, step));
     }
-    in.refuse(
-        item.place(),
-        "an own step runs a block, and holds no other steps",
-        "put the steps into a block, and write { run: BLOCK, with: { … } }");
+    in.refuse(item.place(), Text.of("own-steps.nested"), Text.of("own-steps.nested.hint"));
     return Optional.empty();
   }
 }

@@ -14,6 +14,7 @@ import dev.tasuki.incidents.rule.NotificationRule;
 import dev.tasuki.incidents.rule.PagingMethod;
 import dev.tasuki.incidents.rule.ReviewKind;
 import dev.tasuki.incidents.rule.SeverityRule;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Entry;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.time.Duration;
@@ -38,21 +39,23 @@ public final class IncidentsReader {
   private static final ValueForm<String> WAY =
       ValueForm.oneOf(
           Arrays.stream(PagingMethod.values()).map(PagingMethod::word).toList(),
-          "paging method",
-          "ways");
+          Text.of("noun.paging-method"),
+          Text.of("known.ways"));
   private static final ValueForm<String> REVIEW =
       ValueForm.oneOf(
           Arrays.stream(ReviewKind.values()).map(ReviewKind::word).toList(),
-          "kind of review",
-          "kinds");
+          Text.of("noun.review-kind"),
+          Text.of("known.kinds"));
   private static final ValueForm<String> DAY_ONE =
-      ValueForm.oneOf(List.of("known", "next"), "first day of a period", "kinds");
+      ValueForm.oneOf(List.of("known", "next"), Text.of("noun.day-one"), Text.of("known.kinds"));
   private static final ValueForm<String> CALLED =
       (who, in) -> (who.text().startsWith("@") ? Kind.APPROVER : Kind.MEMBER).read(who, in);
 
   private static final ValueForm<String> PREFIX =
       ValueForm.matching(
-          "[a-z][-a-z0-9]{0,19}", "beginning of a channel's name", "write one such as \"inc\"");
+          "[a-z][-a-z0-9]{0,19}",
+          Text.of("noun.channel-prefix"),
+          Text.of("write.quoted-example", "inc"));
 
   private IncidentsReader() {}
 
@@ -82,8 +85,8 @@ public final class IncidentsReader {
                 drillTargets,
                 organisers,
                 in.optional("summary-model", IncidentsReader::model),
-                in.value("tickets", ValueForms.name("a project")),
-                in.value("pager", ValueForms.name("a service")),
+                in.value("tickets", ValueForms.name(Text.of("noun.project"))),
+                in.value("pager", ValueForms.name(Text.of("noun.service"))),
                 in.value("channel-prefix", PREFIX)
                     .orElse(IncidentSettings.DEFAULT.channelPrefix())));
   }
@@ -100,11 +103,11 @@ public final class IncidentsReader {
 
   private static SeverityRule row(Binder in, IncidentSeverity severity, SeverityRule shipped) {
     String page = in.renamed("page", "call");
-    in.refuseEmpty(page, "nobody is paged", "name at least one, such as [\"@owner\"]");
-    in.refuseEmpty("by", "no paging method is given", "name at least one, such as [slack]");
+    in.refuseEmpty(page, Text.of("paging.nobody"), Text.of("worker.no-pool.hint", "[\"@owner\"]"));
+    in.refuseEmpty("by", Text.of("paging.no-method"), Text.of("worker.no-pool.hint", "[slack]"));
     Optional<Duration> raiseAfter = orNever(in, "raise-after", shipped.raiseAfter());
     if (severity == IncidentSeverity.SEV1 && raiseAfter.isPresent()) {
-      in.refuse("raise-after", "no severity is above sev1", "remove it");
+      in.refuse("raise-after", Text.of("severity.none-higher"), Text.of("hint.remove-it"));
     }
     return new SeverityRule(
         in.has(page) ? in.values(page, CALLED) : shipped.call(),
@@ -140,13 +143,15 @@ public final class IncidentsReader {
     shipped.forEach(duty -> duties.put(duty.name(), duty));
     for (Entry entry : in.yaml().entries("reporting")) {
       String name =
-          ValueForms.name("a regulatory notification").read(entry.key(), in).orElse(entry.name());
+          ValueForms.name(Text.of("noun.regulatory-notification"))
+              .read(entry.key(), in)
+              .orElse(entry.name());
       Optional<NotificationRule> before = Optional.ofNullable(duties.remove(name));
       if (before.isEmpty()
           || !(entry.value() instanceof Scalar word && word.text().equals(NEVER))) {
         in.bind(
                 entry.value(),
-                "the regulatory notification " + name,
+                Text.of("subject.regulatory-notification", name),
                 duty -> duty(name, duty, before))
             .ifPresent(duty -> duties.put(name, duty));
       }
@@ -163,7 +168,7 @@ public final class IncidentsReader {
         duration(in, "within").or(() -> shipped.map(NotificationRule::within)).orElse(LONGEST);
     return new NotificationRule(
         name,
-        in.value("trigger", ValueForms.name("a trigger"))
+        in.value("trigger", ValueForms.name(Text.of("subject.a.trigger")))
             .or(() -> shipped.map(NotificationRule::trigger))
             .orElse(""),
         recipient.or(() -> shipped.map(NotificationRule::recipient)).orElse(""),
@@ -189,8 +194,8 @@ public final class IncidentsReader {
     if (!inDays && (zone.isPresent() || knownIsDayOne.isPresent())) {
       in.refuse(
           zone.isPresent() ? "zone" : "day-one",
-          "calendar days need a period in days",
-          "write one such as within: 30d, or remove zone and day-one");
+          Text.of("calendar.needs-days"),
+          Text.of("calendar.needs-days.hint"));
     } else if (knownIsDayOne.isPresent() && shipped.isEmpty()) {
       in.yaml().require("zone");
     }
@@ -219,7 +224,7 @@ public final class IncidentsReader {
   private static Optional<Duration> duration(Binder in, String key) {
     Optional<Duration> duration = in.yaml().duration(key);
     if (duration.filter(d -> d.compareTo(SHORTEST) < 0 || d.compareTo(LONGEST) > 0).isPresent()) {
-      in.refuse(key, "%s is out of bounds".formatted(key), "write a duration from 1m to 365d");
+      in.refuse(key, Text.of("setting.out-of-bounds", key), Text.of("duration.bounds.hint"));
     }
     return duration;
   }

@@ -229,8 +229,8 @@ public record OnCallSchedule(
                 Problem.warning(
                         RunbookError.CONFIGURATION_INVALID,
                         place,
-                        "nobody is primary on call for %s on %s".formatted(group(), day))
-                    .withHint("add a term; until then the secondary or the leader is paged"));
+                        Text.of("on-call.gap-ahead", group(), day))
+                    .withHint(Text.of("on-call.gap.hint")));
   }
 
   boolean isGap(LocalDate day) {

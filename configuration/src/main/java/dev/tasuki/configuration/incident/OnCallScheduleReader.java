@@ -13,6 +13,7 @@ import dev.tasuki.configuration.policy.FreezesReader;
 import dev.tasuki.configuration.policy.MembersReader;
 import dev.tasuki.configuration.systems.NamedSystems;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import java.time.DayOfWeek;
@@ -36,9 +37,7 @@ public final class OnCallScheduleReader {
   private static final int LONGEST_TURN_WEEKS = 26;
   private static final ValueForm<String> PAGERDUTY_ID =
       ValueForm.matching(
-          "[A-Z0-9]{5,20}",
-          "id of a schedule in PagerDuty",
-          "write the end of its address, such as PI7DH85");
+          "[A-Z0-9]{5,20}", Text.of("noun.pagerduty-schedule"), Text.of("pagerduty.id.hint"));
 
   /** A shorter rest after a term is none, unless it is as long as that term. */
   private static final int REST_DAYS = 28;
@@ -52,7 +51,7 @@ public final class OnCallScheduleReader {
 
   public static Read rota(String name, Binder in, ZoneId zone) {
     String leader = in.required("leader", Kind.MEMBER).orElse("");
-    in.refuseEmpty("days", "the on-call schedule has no day", "name at least one, such as [mon]");
+    in.refuseEmpty("days", Text.of("on-call.no-day"), Text.of("worker.no-pool.hint", "[mon]"));
     boolean endless = in.has("rotation") || in.has("pagerduty");
     List<DayOfWeek> usual = in.has("terms") ? WEEKDAYS : List.of(DayOfWeek.values());
     List<DayOfWeek> days = in.has("days") ? in.values("days", FreezesReader::day) : usual;
@@ -60,7 +59,7 @@ public final class OnCallScheduleReader {
       in.yaml().require("terms");
     }
     List<Written> terms =
-        in.list("terms", "a term", term -> term(term, leader, days)).stream()
+        in.list("terms", Text.of("subject.term"), term -> term(term, leader, days)).stream()
             .flatMap(Optional::stream)
             .toList();
     Set<LocalDate> swapped = new TreeSet<>();
@@ -71,11 +70,14 @@ public final class OnCallScheduleReader {
             in.value("zone", ValueForms.ZONE).orElse(zone),
             in.value(
                     "changes-at",
-                    ValueForm.time(LocalTime::parse, "time of day", "write one such as \"09:00\""))
+                    ValueForm.time(
+                        LocalTime::parse,
+                        Text.of("noun.time"),
+                        Text.of("write.quoted-example", "09:00")))
                 .orElse(LocalTime.of(9, 0)),
             days,
             terms.stream().map(Written::term).toList(),
-            in.list("swaps", "a swap", swap -> swap(swap, swapped)),
+            in.list("swaps", Text.of("subject.swap"), swap -> swap(swap, swapped)),
             in.optional("rotation", turns -> rotation(turns, leader)),
             in.optional(
                 "pagerduty",
@@ -122,15 +124,13 @@ public final class OnCallScheduleReader {
             one ->
                 file.refuse(
                     "people",
-                    "no single system can read the on-call schedule %s in PagerDuty"
-                        .formatted(one.name()),
-                    "add a system of kind pagerduty with an api-key; if there are several, name one as pagerduty.system"));
+                    Text.of("pagerduty.no-single-system", one.name()),
+                    Text.of("pagerduty.no-single-system.hint")));
   }
 
   private static Rotation rotation(Binder in, String leader) {
     List<String> members = in.requiredValues("members", Kind.MEMBER);
-    in.refuseEmpty(
-        "members", "the rotation has no member", "name them in the order of their turns");
+    in.refuseEmpty("members", Text.of("rotation.empty"), Text.of("rotation.empty.hint"));
     members.stream().distinct().forEach(who -> refuseLeader(in, "members", who, leader));
     LocalDate from =
         in.required("from", MembersReader.DATE)
@@ -146,9 +146,7 @@ public final class OnCallScheduleReader {
   private static void refuseLeader(Binder in, String key, String who, String leader) {
     if (who.equals(leader) && !who.isEmpty()) {
       in.refuse(
-          key,
-          "%s leads the on-call schedule, and also has a term in it".formatted(who),
-          "the leader is the backup for everyone; give the term to someone else");
+          key, Text.of("on-call.leader-has-term", who), Text.of("on-call.leader-has-term.hint"));
     }
   }
 
@@ -156,16 +154,15 @@ public final class OnCallScheduleReader {
     String who = in.required("who", Kind.MEMBER).orElse("");
     refuseLeader(in, "who", who, leader);
     List<DayOfWeek> days = in.requiredValues("days", FreezesReader::day);
-    in.refuseEmpty("days", "the term has no day", "name at least one, such as [mon]");
+    in.refuseEmpty("days", Text.of("term.no-day"), Text.of("worker.no-pool.hint", "[mon]"));
     days.stream()
         .filter(day -> !shifts.contains(day))
         .forEach(
             day ->
                 in.refuse(
                     "days",
-                    "no shift of the on-call schedule begins on \"%s\""
-                        .formatted(FreezesReader.word(day)),
-                    "add the day to \"days\" of the on-call schedule"));
+                    Text.of("term.no-shift", FreezesReader.word(day)),
+                    Text.of("term.no-shift.hint")));
     boolean second = in.yaml().bool("second").orElse(false);
     Optional<LocalDate> end = in.value("until", MembersReader.DATE);
     Optional<LocalDate> begin =
@@ -176,10 +173,7 @@ public final class OnCallScheduleReader {
     LocalDate from = begin.get();
     LocalDate until = end.orElse(from.plusMonths(TERM_MONTHS));
     if (!until.isAfter(from) || until.isAfter(from.plusYears(LONGEST_TERM_YEARS))) {
-      in.refuse(
-          "until",
-          "the term begins on %s and ends on %s".formatted(from, until),
-          "write a later day, at most 5 years later, or leave it out for half a year");
+      in.refuse("until", Text.of("term.wrong-span", from, until), Text.of("term.wrong-span.hint"));
       return Optional.empty();
     }
     return Optional.of(
@@ -192,8 +186,8 @@ public final class OnCallScheduleReader {
     if (!near) {
       in.refuse(
           "from",
-          "the term begins in the year %d".formatted(from.getYear()),
-          "write one such as 2027-03-31");
+          Text.of("term.wrong-year", from.getYear()),
+          Text.of("write.example", "2027-03-31"));
     }
     return near;
   }
@@ -201,7 +195,7 @@ public final class OnCallScheduleReader {
   private static Swap swap(Binder in, Set<LocalDate> swapped) {
     Optional<LocalDate> day = in.required("day", MembersReader.DATE);
     if (day.isPresent() && !swapped.add(day.get())) {
-      in.refuse("day", "%s is swapped twice".formatted(day.get()), "remove one of the two swaps");
+      in.refuse("day", Text.of("swap.twice", day.get()), Text.of("swap.twice.hint"));
     }
     return new Swap(day.orElse(LocalDate.MIN), in.required("who", Kind.MEMBER).orElse(""));
   }
@@ -212,9 +206,9 @@ public final class OnCallScheduleReader {
         rota.terms().stream().filter(term -> !term.second() && term.days().contains(day)).toList();
     Place place = in.yaml().keyPlace("terms");
     String word = FreezesReader.word(day);
-    String hint = "add a term; until then the secondary or the leader is paged";
+    Text hint = Text.of("on-call.gap.hint");
     if (terms.isEmpty()) {
-      warn(in, place, "nobody is ever primary on call on \"%s\"".formatted(word), hint);
+      warn(in, place, Text.of("on-call.gap-always", word), hint);
       return;
     }
     LocalDate until = Collections.max(terms.stream().map(Term::until).toList());
@@ -230,11 +224,7 @@ public final class OnCallScheduleReader {
       LocalDate next = one.plusWeeks(1);
       begun = Optional.of(from).filter(_ -> rota.isGap(next) && next.isBefore(until));
       if (begun.isEmpty()) {
-        warn(
-            in,
-            place,
-            "nobody is primary on call on \"%s\" from %s to %s".formatted(word, from, one),
-            hint);
+        warn(in, place, Text.of("on-call.gap-between", word, from, one), hint);
       }
     }
   }
@@ -251,9 +241,8 @@ public final class OnCallScheduleReader {
                 warn(
                     in,
                     later.place(),
-                    "%s has two terms in a row: from %s and from %s"
-                        .formatted(term.who(), earlier.from(), term.from()),
-                    "give one of them to somebody else"));
+                    Text.of("term.twice", term.who(), earlier.from(), term.from()),
+                    Text.of("term.twice.hint")));
   }
 
   /** In weekly turns it is usual to be the secondary in the week before or after one's own. */
@@ -265,7 +254,7 @@ public final class OnCallScheduleReader {
         : rest < length && earlier.second() == later.second();
   }
 
-  private static void warn(Binder in, Place place, String message, String hint) {
+  private static void warn(Binder in, Place place, Text message, Text hint) {
     in.yaml()
         .problems()
         .add(Problem.warning(RunbookError.CONFIGURATION_INVALID, place, message).withHint(hint));

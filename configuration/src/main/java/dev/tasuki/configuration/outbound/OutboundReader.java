@@ -4,6 +4,7 @@ import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.outbound.OutboundSettings.Proxying;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.List;
@@ -20,7 +21,8 @@ public final class OutboundReader {
 
   public static Section outbound(Binder in, Map<String, String> environment) {
     ValueForm<String> yesOrNo =
-        ValueForm.matching("true|false", "value for this key", "write a value such as \"true\"");
+        ValueForm.matching(
+            "true|false", Text.of("noun.system.value"), Text.of("system.example.hint", "true"));
     return new Section(
         settings(in, environment),
         in.value("allow-loopback", yesOrNo).map(Boolean::valueOf).orElse(false));
@@ -72,18 +74,13 @@ public final class OutboundReader {
     if (value.text().contains("@")) {
       in.refuse(
           Place.ofFile(value.place().file()),
-          "outbound.proxy has a login in it (it is not shown)",
-          "write the login as proxy-user and proxy-password");
+          Text.of("outbound.login-in-proxy"),
+          Text.of("outbound.login-in-proxy.hint"));
       return Optional.empty();
     }
     return HttpProxy.parse(value.text())
         .<Proxying>map(proxy -> new OutboundSettings.Through(proxy, true))
-        .or(
-            () ->
-                in.isNo(
-                    value,
-                    "address of an HTTP proxy",
-                    "write one such as http://proxy.example.com:3128, or none"));
+        .or(() -> in.isNo(value, Text.of("noun.proxy"), Text.of("outbound.proxy.hint")));
   }
 
   private static Optional<ProxyLogin> login(Binder in) {
@@ -97,12 +94,13 @@ public final class OutboundReader {
   }
 
   private static Optional<NoProxyEntry> entry(Scalar value, Binder in) {
-    return NoProxyEntry.parse(value.text())
-        .or(
-            () ->
-                in.isNo(
-                    value,
-                    "entry of no-proxy",
-                    "write a domain, an address or a range, such as example.com, example.com:8443 or 10.0.0.0/8"));
+    Optional<NoProxyEntry> entry = NoProxyEntry.parse(value.text());
+    if (entry.isEmpty()) {
+      in.refuse(
+          value.place(),
+          Text.of("outbound.no-proxy", value.text()),
+          Text.of("outbound.no-proxy.hint"));
+    }
+    return entry;
   }
 }

@@ -10,6 +10,7 @@ import dev.tasuki.configuration.policy.ApiSettings.Client;
 import dev.tasuki.configuration.policy.ApiSettings.Issuer;
 import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.record.Mode;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Entry;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.net.URI;
@@ -36,8 +37,16 @@ public final class ApiReader {
     return new ApiSettings(
         StormsReader.duration(in, "session", Duration.ofMinutes(1))
             .orElse(ApiSettings.NONE.session()),
-        in.named("issuers", "an issuer", "the issuer ", ApiReader::issuer),
-        in.named("clients", "a client", "the client ", ApiReader::client));
+        in.named(
+            "issuers",
+            Text.of("noun.issuer"),
+            name -> Text.of("subject.issuer", name),
+            ApiReader::issuer),
+        in.named(
+            "clients",
+            Text.of("noun.client"),
+            name -> Text.of("subject.client", name),
+            ApiReader::client));
   }
 
   private static Issuer issuer(String name, Binder in) {
@@ -61,15 +70,16 @@ public final class ApiReader {
       in.yaml().require("tokens");
     }
     if (in.has("agent") && in.has("callback")) {
-      in.refuse("callback", "an agent gets no call-backs", "remove it; the agent reads its runs");
+      in.refuse("callback", Text.of("api.agent-callback"), Text.of("api.agent-callback.hint"));
     }
     return new Client(
         name,
         MembersReader.tokens(ApiSettings.CLIENT + name, in),
         in.optional("oidc", ApiReader::claims),
-        in.requiredValues("runbooks", ValueForms.name("a runbook")),
+        in.requiredValues("runbooks", ValueForms.name(Text.of("noun.runbook"))),
         in.requiredValues("targets", Kind.TARGET),
-        in.requiredValues("modes", ValueForm.oneOf(MODES, "mode", "modes")),
+        in.requiredValues(
+            "modes", ValueForm.oneOf(MODES, Text.of("noun.mode"), Text.of("known.modes"))),
         in.optional("callback", ApiReader::callback),
         agent);
   }
@@ -94,23 +104,19 @@ public final class ApiReader {
   private static Optional<String> scope(Scalar value, Binder in) {
     return SCOPE.matcher(value.text()).matches()
         ? Optional.of(value.text())
-        : in.isNo(value, "OAuth scope", "write one word without quotation marks");
+        : in.isNo(value, Text.of("noun.oauth-scope"), Text.of("api.scope.hint"));
   }
 
   private static Claims claims(Binder in) {
     SortedMap<String, String> claims = in.entries("claims", entry -> text(entry, in));
     if (Set.of("iss", "aud").containsAll(claims.keySet())) {
-      in.refuse(
-          in.yaml().place(),
-          "every token of the issuer would be this client",
-          "write the claims that only this client has, such as \"sub\"");
+      in.refuse(in.yaml().place(), Text.of("api.any-token"), Text.of("api.any-token.hint"));
     }
     return new Claims(in.required("issuer", Kind.ISSUER).orElse(""), claims);
   }
 
   private static ApiSettings.Callback callback(Binder in) {
-    in.refuseEmpty(
-        "secrets", "the call-back has no secret", "name at least one secret to sign with");
+    in.refuseEmpty("secrets", Text.of("api.no-secret"), Text.of("api.no-secret.hint"));
     return new ApiSettings.Callback(
         in.required("url", ApiReader::privateUrl).orElse(""),
         in.requiredValues("secrets", ValueForms.secret("secrets")));
@@ -120,7 +126,7 @@ public final class ApiReader {
     if (entry.value() instanceof Scalar value) {
       return Optional.of(value.text());
     }
-    in.wrongKind(entry.name(), entry.value(), "text");
+    in.wrongKind(Text.literal(entry.name()), entry.value(), Text.of("yaml.kind.text"));
     return Optional.empty();
   }
 
@@ -130,6 +136,6 @@ public final class ApiReader {
             url ->
                 PrivateUrls.isPrivate(URI.create(url))
                     ? Optional.of(url)
-                    : in.isNo(value, "https URL", "write an https URL"));
+                    : in.isNo(value, Text.of("noun.https-url"), Text.of("write.https")));
   }
 }

@@ -8,6 +8,7 @@ import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.alert.IntegrationsReader;
 import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -15,10 +16,10 @@ import java.util.SortedMap;
 public final class ChannelsReader {
   private static final ValueForm<String> CHANNEL =
       ValueForm.matching(
-          "[CGD][A-Z0-9]{2,20}", "id of a channel", "write the id, such as C0123ABCD");
+          "[CGD][A-Z0-9]{2,20}", Text.of("noun.channel"), Text.of("write.id", "C0123ABCD"));
   private static final ValueForm<String> TEAM =
       ValueForm.matching(
-          "[TE][A-Z0-9]{2,20}", "id of a workspace", "write the id, such as T0123ABCD");
+          "[TE][A-Z0-9]{2,20}", Text.of("noun.workspace"), Text.of("write.id", "T0123ABCD"));
 
   private ChannelsReader() {}
 
@@ -38,14 +39,14 @@ public final class ChannelsReader {
   public static SortedMap<String, Integration> alerts(Binder root) {
     root.declare("alerts", Kind.INTEGRATION);
     return root.named(
-        "alerts", "an integration", "the integration ", IntegrationsReader::integration);
+        "alerts",
+        Text.of("noun.integration"),
+        name -> Text.of("subject.integration", name),
+        IntegrationsReader::integration);
   }
 
   public static List<SecretReference> secrets(Binder in, String key) {
-    in.refuseEmpty(
-        key,
-        "\"%s\" is empty".formatted(key),
-        "write a list of at least one reference, such as [env:NAME]");
+    in.refuseEmpty(key, Text.of("value.empty", key), Text.of("secret.list.hint", "[env:NAME]"));
     return in.requiredValues(key, ValueForms.secret(key));
   }
 }

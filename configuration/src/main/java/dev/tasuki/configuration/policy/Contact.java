@@ -3,6 +3,7 @@ package dev.tasuki.configuration.policy;
 import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.values.message.Text;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -21,10 +22,13 @@ public record Contact(Optional<String> mail, Optional<String> phone, Optional<Lo
       "[-A-Za-z0-9_+'=][-A-Za-z0-9_+'=.]{0,63}@[A-Za-z0-9][-A-Za-z0-9.]{0,180}";
 
   public static final ValueForm<String> MAIL =
-      ValueForm.matching(MAIL_ADDRESS, "mail address", "write one such as aiko@example.com");
+      ValueForm.matching(
+          MAIL_ADDRESS, Text.of("noun.mail-address"), Text.of("write.example", "aiko@example.com"));
   public static final ValueForm<String> PHONE =
       ValueForm.matching(
-          "\\+[1-9][0-9]{6,14}", "phone number", "write one such as \"+819012345678\"");
+          "\\+[1-9][0-9]{6,14}",
+          Text.of("noun.phone-number"),
+          Text.of("write.quoted-example", "+819012345678"));
 
   static Contact read(Binder in) {
     return new Contact(

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.configuration.targets.Environments;
 import dev.tasuki.configuration.targets.TargetLookup;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
@@ -41,7 +42,7 @@ public final class DeclaredFreezes {
     Environments environments = Environments.of(root);
     new TargetLookup(configuration).all().forEach(target -> environments.use(target.environment()));
     environments.check(problems);
-    MappingReader.of(root, "tasuki.yml", problems)
+    MappingReader.of(root, Text.literal("tasuki.yml"), problems)
         .ifPresent(yaml -> Binder.file(yaml, Path.of(""), in -> bind(configuration, in)));
   }
 
@@ -50,6 +51,10 @@ public final class DeclaredFreezes {
     configuration.clusters().keySet().forEach(name -> names.declare(Kind.CLUSTER, name));
     configuration.accounts().keySet().forEach(name -> names.declare(Kind.ACCOUNT, name));
     configuration.people().groups().keySet().forEach(name -> names.declare(Kind.GROUP, name));
-    return in.named(Environments.FREEZES, "a freeze", "the freeze ", FreezesReader::untilLifted);
+    return in.named(
+        Environments.FREEZES,
+        Text.of("noun.freeze"),
+        name -> Text.of("subject.freeze", name),
+        FreezesReader::untilLifted);
   }
 }

@@ -4,6 +4,7 @@ import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -19,7 +20,7 @@ public final class FreezesReader {
   private static final List<String> DAYS =
       Arrays.stream(DayOfWeek.values()).map(FreezesReader::word).toList();
   private static final ValueForm<LocalTime> TIME =
-      ValueForm.time(LocalTime::parse, "time of day", "with \"days\" write one such as \"18:00\"");
+      ValueForm.time(LocalTime::parse, Text.of("noun.time"), Text.of("freeze.time.hint", "18:00"));
 
   private FreezesReader() {}
 
@@ -52,8 +53,8 @@ public final class FreezesReader {
     if (!until.isAfter(from)) {
       in.refuse(
           "until",
-          "the freeze ends at %s, before it begins".formatted(until),
-          "write a later moment, or \"days\" for one that comes back every week");
+          Text.of("freeze.ends-before-start", until),
+          Text.of("freeze.ends-before-start.hint"));
     }
     return new Freeze.Once(from, until);
   }
@@ -69,6 +70,9 @@ public final class FreezesReader {
   public static Optional<DayOfWeek> day(Scalar value, Binder in) {
     return DAYS.contains(value.text())
         ? Optional.of(DayOfWeek.of(DAYS.indexOf(value.text()) + 1))
-        : in.isNo(value, "day", "known days: " + String.join(", ", DAYS));
+        : in.isNo(
+            value,
+            Text.of("noun.day"),
+            Text.of("name.known", Text.of("known.days"), String.join(", ", DAYS)));
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.incident.OnCallSchedule;
 import dev.tasuki.configuration.incident.OnCallScheduleReader;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Entry;
@@ -28,20 +29,23 @@ import java.util.TreeMap;
 public final class MembersReader {
   private static final ValueForm<String> MEMBER =
       ValueForm.matching(
-          ValueForms.LOWER_CASE_ID, "name of a member", "write it in lower case, such as \"aiko\"");
+          ValueForms.LOWER_CASE_ID,
+          Text.of("noun.name-of", Text.of("subject.a.member")),
+          Text.of("write.lower-case", "aiko"));
   private static final ValueForm<String> GROUP =
       ValueForm.matching(
           "@" + ValueForms.KEBAB_CASE,
-          "name of a group",
-          "write @ and kebab-case: \"@platform-sre\"");
+          Text.of("noun.name-of", Text.of("noun.group")),
+          Text.of("write.group", "@platform-sre"));
   private static final ValueForm<String> SLACK_USER =
       ValueForm.matching(
-          "[UW][A-Z0-9]{2,20}", "Slack user id", "write the id, such as U012AB3CD, not the name");
+          "[UW][A-Z0-9]{2,20}", Text.of("noun.user"), Text.of("write.id-not-name", "U012AB3CD"));
   private static final ValueForm<String> SLACK_GROUP =
       ValueForm.matching(
-          "S[A-Z0-9]{2,20}", "Slack user group id", "write the id, such as S0123ABCD");
+          "S[A-Z0-9]{2,20}", Text.of("noun.user-group"), Text.of("write.id", "S0123ABCD"));
   public static final ValueForm<LocalDate> DATE =
-      ValueForm.time(LocalDate::parse, "date", "write one such as 2027-03-31");
+      ValueForm.time(
+          LocalDate::parse, Text.of("noun.date"), Text.of("write.example", "2027-03-31"));
 
   private final Binder people;
 
@@ -58,8 +62,8 @@ public final class MembersReader {
     SortedMap<String, OnCallSchedule> duty = new TreeMap<>();
     in.named(
             in.renamed("on-call", "duty"),
-            "an on-call schedule",
-            "the on-call schedule ",
+            Text.of("noun.on-call-schedule"),
+            name -> Text.of("subject.on-call-schedule", name),
             (name, rota) -> OnCallScheduleReader.rota(name, rota, zone))
         .forEach(
             (name, read) -> {
@@ -76,13 +80,13 @@ public final class MembersReader {
     if (groups.containsKey(entry.name())) {
       people.refuse(
           entry.key().place(),
-          "\"%s\" is a group here already".formatted(entry.name()),
-          "a role is a group that runbooks name and that is not here; remove the one or the other");
+          Text.of("people.role-is-group", entry.name()),
+          Text.of("people.role-is-group.hint"));
     }
     if (entry.value() instanceof Scalar group) {
       return Kind.APPROVER.read(group, people);
     }
-    people.wrongKind(entry.name(), entry.value(), "the name of a group");
+    people.wrongKind(Text.literal(entry.name()), entry.value(), Text.of("expected.group.named"));
     return Optional.empty();
   }
 
@@ -90,7 +94,7 @@ public final class MembersReader {
     String name = MEMBER.read(entry.key(), people).orElse(entry.name());
     return entry.value() instanceof Nothing
         ? Optional.of(new Member(name, Optional.empty(), List.of()))
-        : people.bind(entry.value(), "the member " + name, in -> member(name, in));
+        : people.bind(entry.value(), Text.of("subject.member", name), in -> member(name, in));
   }
 
   private Member member(String name, Binder in) {
@@ -110,7 +114,9 @@ public final class MembersReader {
 
   static List<Token> tokens(String holder, Binder in) {
     return in.list(
-        "tokens", "a token of " + holder, token -> new MembersReader(in).token(holder, token));
+        "tokens",
+        Text.of("subject.token", holder),
+        token -> new MembersReader(in).token(holder, token));
   }
 
   private Token token(String member, Binder in) {
@@ -122,29 +128,28 @@ public final class MembersReader {
   private Optional<String> slackUser(Scalar value, String member) {
     return SLACK_USER
         .read(value, people)
-        .map(id -> claim(value, member, "the Slack user \"" + id + "\""));
+        .map(id -> claim(value, member, Text.of("subject.user", id)));
   }
 
   /** What is no hash may be the token itself: it is not shown. */
   private Optional<String> hash(Scalar value, String member) {
     if (value.text().matches("sha256:[0-9a-f]{64}")) {
-      return Optional.of(claim(value, member, "this token"));
+      return Optional.of(claim(value, member, Text.of("subject.token.this")));
     }
     people.refuse(
         Place.ofFile(value.place().file()),
-        "\"hash\" of a token of %s in line %d is no hash (its value is not shown)"
-            .formatted(member, value.place().line()),
-        "write sha256: and the 64 hexadecimal digits that printf %s \"$TOKEN\" | sha256sum prints");
+        Text.of("people.wrong-hash", member, value.place().line()),
+        Text.of("people.wrong-hash.hint", "printf %s \"$TOKEN\" | sha256sum"));
     return Optional.empty();
   }
 
-  private String claim(Scalar identity, String member, String what) {
+  private String claim(Scalar identity, String member, Text what) {
     String other = people.references().owners.putIfAbsent(identity.text(), member);
     if (other != null) {
       people.refuse(
           identity.place(),
-          what + " belongs to " + other + " already",
-          "an identity stands for one person");
+          Text.of("people.identity-taken", what, other),
+          Text.of("people.identity-taken.hint"));
     }
     return identity.text();
   }
@@ -154,16 +159,16 @@ public final class MembersReader {
         entry.name().equals(CrossReferences.OWNER)
             ? people.isNo(
                 entry.key(),
-                "name of a group",
-                "it stands for the group that owns a target; rename this one")
+                Text.of("noun.name-of", Text.of("noun.group")),
+                Text.of("people.owner-reserved.hint"))
             : GROUP.read(entry.key(), people);
     return switch (entry.value()) {
       case YamlNode.Listing list -> name.map(known -> new Group(known, members(list)));
       case YamlNode.Mapping map ->
-          people.bind(map, "the group " + entry.name(), in -> group(entry.name(), in));
+          people.bind(
+              map, Text.of("subject.group.named", entry.name()), in -> group(entry.name(), in));
       case Scalar _, Nothing _ -> {
-        people.wrongKind(
-            entry.name(), entry.value(), "a list of members, or a mapping with \"members\"");
+        people.wrongKind(Text.literal(entry.name()), entry.value(), Text.of("expected.members"));
         yield Optional.empty();
       }
     };
@@ -186,7 +191,7 @@ public final class MembersReader {
       if (item instanceof Scalar name) {
         Kind.MEMBER.read(name, people).ifPresent(members::add);
       } else {
-        people.wrongKind("a member", item, "a name");
+        people.wrongKind(Text.of("subject.a.member"), item, Text.of("expected.name"));
       }
     }
     return members;

@@ -15,6 +15,7 @@ import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.runs.signed.BreakGlass;
 import dev.tasuki.runs.signed.ContainFirst;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class PolicyReader {
   }
 
   public static Policy policy(Binder in) {
-    List<Allowance> may = in.list("may", "a rule of policy.may", PolicyReader::allowance);
+    List<Allowance> may = in.list("may", Text.of("subject.rule.may"), PolicyReader::allowance);
     Optional<BreakGlass> breakGlass =
         in.optional("break-glass", PolicyReader::breakGlass).flatMap(whole -> whole);
     Optional<ContainFirst> contain =
@@ -56,7 +57,7 @@ public final class PolicyReader {
     if (may.isEmpty() && breakGlass.isEmpty() && contain.isEmpty() && alertIsRequester.isEmpty()) {
       in.yaml().require("gates");
     }
-    List<Rule> gates = in.list("gates", "a rule of policy", PolicyReader::rule);
+    List<Rule> gates = in.list("gates", Text.of("subject.rule"), PolicyReader::rule);
     return new Policy(
         in.has("gates") ? gates : SHIPPED.gates(),
         may,
@@ -73,7 +74,7 @@ public final class PolicyReader {
             .toList();
     List<String> actions =
         in.requiredValues(
-            "actions", ValueForm.oneOf(changes, "action that changes something", "actions"));
+            "actions", ValueForm.oneOf(changes, Text.of("noun.change"), Text.of("known.actions")));
     List<String> undoes = actions.stream().flatMap(PolicyReader::undoOf).distinct().toList();
     Duration within = in.yaml().duration("within").orElse(HOUR);
     return in.required("review", Kind.GROUP)
@@ -93,7 +94,8 @@ public final class PolicyReader {
 
   private static Allowance allowance(Binder in) {
     return new Allowance(
-        in.requiredValues("verbs", ValueForm.oneOf(Verb.words(), "verb", "verbs")),
+        in.requiredValues(
+            "verbs", ValueForm.oneOf(Verb.words(), Text.of("noun.verb"), Text.of("known.verbs"))),
         scope(in, "runbooks"),
         scope(in, "environments"),
         in.requiredValues("who", (who, _) -> kindOf(who.text()).read(who, in)));
@@ -103,8 +105,8 @@ public final class PolicyReader {
     if (who.startsWith("schedule:")) {
       return ValueForm.matching(
           "schedule:" + ValueForms.KEBAB_CASE,
-          "name of a schedule",
-          "write schedule: and the id of the runbook");
+          Text.of("noun.name-of", Text.of("noun.schedule")),
+          Text.of("policy.schedule-name.hint"));
     }
     if (who.startsWith(CrossReferences.ALERT)) {
       return Kind.INTEGRATION;
@@ -123,19 +125,14 @@ public final class PolicyReader {
 
   private static Rule rule(Binder in) {
     List<String> approvers = in.requiredValues("approvers", Kind.APPROVER);
-    in.refuseEmpty(
-        "approvers",
-        "the rule has no approver",
-        "name at least one group, or leave the rule out so that nobody may pass");
+    in.refuseEmpty("approvers", Text.of("policy.no-approver"), Text.of("policy.no-approver.hint"));
     boolean each = in.yaml().bool("each").orElse(false);
     if (each && in.has("number")) {
       in.refuse(
-          "number",
-          "\"each\" asks for one approval of each group, so that there is no \"number\"",
-          "remove one of the two");
+          "number", Text.of("policy.each-with-number"), Text.of("policy.each-with-number.hint"));
     }
     return new Rule(
-        in.values("risks", ValueForm.oneOf(RISKS, "risk", "risks")),
+        in.values("risks", ValueForm.oneOf(RISKS, Text.of("noun.risk"), Text.of("known.risks"))),
         in.texts("environments"),
         approvers,
         each
@@ -144,6 +141,8 @@ public final class PolicyReader {
         in.yaml().duration("expires").orElse(HOUR),
         in.yaml().duration("valid-for").orElse(HOUR),
         each,
-        in.values("severities", ValueForm.oneOf(SEVERITIES, "severity", "severities")));
+        in.values(
+            "severities",
+            ValueForm.oneOf(SEVERITIES, Text.of("noun.severity"), Text.of("known.severities"))));
   }
 }

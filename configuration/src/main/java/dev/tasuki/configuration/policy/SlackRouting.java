@@ -5,6 +5,7 @@ import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.CrossReferences;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.record.Target;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -66,7 +67,7 @@ public record SlackRouting(List<ChannelRule> rules, Optional<String> fallback) {
     return new SlackRouting(
         in.list(
             "channels",
-            "a channel",
+            Text.of("subject.a.channel"),
             rule ->
                 new ChannelRule(
                     rule.required("channel", channel).orElse(""),

@@ -8,6 +8,7 @@ import dev.tasuki.configuration.secret.Keys.Signing;
 import dev.tasuki.configuration.targets.AccessReader;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.KeyText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.List;
@@ -22,8 +23,8 @@ public final class KeysReader {
   public static final ValueForm<String> ID =
       ValueForm.matching(
           ValueForms.LOWER_CASE_ID,
-          "id of a key",
-          "write it in lower case, such as \"starter-2026-11\"");
+          Text.of("noun.key"),
+          Text.of("write.lower-case", "starter-2026-11"));
 
   private KeysReader() {}
 
@@ -42,15 +43,15 @@ public final class KeysReader {
   private static HistorySettings history(Binder in) {
     SortedSet<String> ids = new TreeSet<>();
     List<HistorySettings.Known> known =
-        in.list("known", "a key of known", one -> historyKey(one, ids));
+        in.list("known", Text.of("subject.key", "known"), one -> historyKey(one, ids));
     Optional<String> current = in.required("current", ID);
     if (current.isPresent()
         && known.stream()
             .noneMatch(key -> key.id().equals(current.get()) && key.retiredFrom().isEmpty())) {
       in.refuse(
           "current",
-          "the history key \"%s\" is retired, or is not under known".formatted(current.get()),
-          "name a key under known that has no retired-from");
+          Text.of("keys.current-unusable", current.get()),
+          Text.of("keys.current-unusable.hint"));
     }
     return new HistorySettings(
         current.orElse(""),
@@ -69,22 +70,20 @@ public final class KeysReader {
   }
 
   private static void refuseTwice(Binder in, Place place, String id, String list) {
-    in.refuse(
-        place,
-        "the key \"%s\" stands twice under %s".formatted(id, list),
-        "an id stands for one key; a new key gets a new id");
+    in.refuse(place, Text.of("keys.id-twice", id, list), Text.of("keys.id-twice.hint"));
   }
 
   public static SortedMap<String, String> publicKeys(
       Binder in, String list, SortedMap<String, String> ofStarters) {
     SortedMap<String, String> known = new TreeMap<>();
-    List<Optional<WrittenKey>> written = in.list(list, "a key of " + list, KeysReader::publicKey);
+    List<Optional<WrittenKey>> written =
+        in.list(list, Text.of("subject.key", list), KeysReader::publicKey);
     for (WrittenKey key : written.stream().flatMap(Optional::stream).toList()) {
       if (ofStarters.containsKey(key.id()) || ofStarters.containsValue(key.text())) {
         in.refuse(
             key.place(),
-            "the key \"%s\" is a starter's, which cannot review".formatted(key.id()),
-            "make the reviewers a key of their own: tasuki keys new --reviewing");
+            Text.of("keys.starter-reviews", key.id()),
+            Text.of("keys.starter-reviews.hint"));
       }
       if (known.putIfAbsent(key.id(), key.text()) != null) {
         refuseTwice(in, key.place(), key.id(), list);
@@ -105,10 +104,7 @@ public final class KeysReader {
     try {
       return KeyText.write(KeyText.readPublic(id, key.text()));
     } catch (RunbookException e) {
-      in.refuse(
-          key.place(),
-          "the public key \"%s\" is no Ed25519 key in base64".formatted(id),
-          "write the line that tasuki keys new printed");
+      in.refuse(key.place(), Text.of("keys.not-ed25519", id), Text.of("keys.not-ed25519.hint"));
       return key.text();
     }
   }
@@ -118,8 +114,8 @@ public final class KeysReader {
     if (id.isPresent() && !verifying.containsKey(id.get())) {
       in.refuse(
           idPlace(in),
-          "the key \"%s\" signs, and nothing under verifying knows it".formatted(id.get()),
-          "add its public half under keys.verifying: workers refuse what they cannot check");
+          Text.of("keys.signer-unknown", id.get()),
+          Text.of("keys.signer-unknown.hint"));
     }
     return new Signing(id.orElse(""), secret(in));
   }

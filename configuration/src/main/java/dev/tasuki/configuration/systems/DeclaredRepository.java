@@ -2,6 +2,7 @@ package dev.tasuki.configuration.systems;
 
 import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,10 +26,7 @@ public record DeclaredRepository(NamedSystem system, String name) {
         in.requiredValues(
             "paths",
             SystemsReader.like("\\.|(?!.*(^|/)\\.{1,2}(/|$))[^/\\s*][^\\s*]{0,200}", "apps/shop"));
-    in.refuseEmpty(
-        "paths",
-        "\"paths\" is empty",
-        "list the folders that Tasuki may change, or write \".\" for all");
+    in.refuseEmpty("paths", Text.of("value.empty", "paths"), Text.of("repository.paths.hint"));
     List<String> addresses =
         in.values(
             "addresses",

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.systems.ProbeSettings.AllowedHosts;
 import dev.tasuki.configuration.systems.ProbeSettings.DatabaseTls;
+import dev.tasuki.values.message.Text;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -21,13 +22,13 @@ public final class ProbesReader {
   private static final ValueForm<String> HOST =
       ValueForm.matching(
           "(?:\\*\\.)?[a-z0-9][-a-z0-9.]{0,252}|" + AllowedHosts.IPV4 + "/(?:3[0-2]|[12]?[0-9])",
-          "host, domain or network",
-          "write db.example.com, \"*.example.com\" or 10.0.0.0/16");
+          Text.of("noun.host-domain-or-network"),
+          Text.of("probes.host.hint"));
   private static final ValueForm<String> TABLE =
       ValueForm.matching(
           "[A-Za-z_]\\w{0,62}(?:\\.[A-Za-z_]\\w{0,62})?",
-          "name of a table",
-          "write one such as tasuki_probe");
+          Text.of("noun.name-of-table"),
+          Text.of("write.example", "tasuki_probe"));
   static final SortedMap<String, DatabaseTls> TLS =
       new TreeMap<>(
           Map.of(
@@ -42,12 +43,16 @@ public final class ProbesReader {
 
   public static ProbeSettings probes(Binder in) {
     return new ProbeSettings(
-        in.list("allow", "\"probes.allow\"", ProbesReader::allowed),
-        in.named("resolvers", "a resolver", "the resolver ", (_, resolver) -> servers(resolver)));
+        in.list("allow", Text.of("subject.quoted", "probes.allow"), ProbesReader::allowed),
+        in.named(
+            "resolvers",
+            Text.of("noun.resolver"),
+            name -> Text.of("subject.resolver", name),
+            (_, resolver) -> servers(resolver)));
   }
 
   private static AllowedHosts allowed(Binder in) {
-    in.refuseEmpty("ports", "\"ports\" is empty", "name a port, or leave the key out to allow all");
+    in.refuseEmpty("ports", Text.of("value.empty", "ports"), Text.of("probes.ports-empty.hint"));
     return new AllowedHosts(
         in.requiredValues("hosts", HOST),
         ports(in),
@@ -65,7 +70,8 @@ public final class ProbesReader {
   }
 
   private static List<InetSocketAddress> servers(Binder in) {
-    in.refuseEmpty("servers", "\"servers\" is empty", "write one such as 10.0.0.2");
+    in.refuseEmpty(
+        "servers", Text.of("value.empty", "servers"), Text.of("write.example", "10.0.0.2"));
     int port = in.value("port", ConfigurationReader.PORT).orElse(DNS_PORT);
     return in.requiredValues(
         "servers",
@@ -73,15 +79,13 @@ public final class ProbesReader {
           try {
             return Optional.of(new InetSocketAddress(InetAddress.ofLiteral(value.text()), port));
           } catch (IllegalArgumentException e) {
-            return in.isNo(value, "IP address", "write one such as 10.0.0.2");
+            return in.isNo(value, Text.of("noun.ip-address"), Text.of("write.example", "10.0.0.2"));
           }
         });
   }
 
   static ValueForm<String> secret(String key) {
     return ValueForms.secret(
-        key,
-        "secret:(?:env|file|aws-secretsmanager)/\\S+",
-        "write secret:env/NAME, secret:file/PATH or secret:aws-secretsmanager/ID");
+        key, "secret:(?:env|file|aws-secretsmanager)/\\S+", Text.of("secret.provider.hint"));
   }
 }

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.http.DeclaredRequest.Idempotency;
 import dev.tasuki.catalogue.http.PathPattern;
 import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.time.Duration;
@@ -20,10 +21,12 @@ import java.util.stream.Stream;
 public final class RequestsReader {
   private static final Duration SHORTEST_WINDOW = Duration.ofMinutes(10);
   private static final ValueForm<String> METHOD =
-      ValueForm.oneOf(DeclaredRequest.METHODS, "method", "methods");
+      ValueForm.oneOf(DeclaredRequest.METHODS, Text.of("noun.method"), Text.of("known.methods"));
   private static final ValueForm<String> RISK =
       ValueForm.oneOf(
-          Stream.of(Risk.values()).filter(Risk::lasts).map(Risk::word).toList(), "risk", "risks");
+          Stream.of(Risk.values()).filter(Risk::lasts).map(Risk::word).toList(),
+          Text.of("noun.risk"),
+          Text.of("known.risks"));
   private static final ValueForm<String> QUERY =
       SystemsReader.like(
           "(?!(?i:[_$](http)?method|x-http-method-override)$)[-\\w.\\[\\]$]{1,63}", "env");
@@ -51,7 +54,7 @@ public final class RequestsReader {
   static List<DeclaredRequest> requests(String system, List<String> secretHeaders, Binder in) {
     RequestsReader reader = new RequestsReader(system, secretHeaders);
     in.yaml().require("requests");
-    return in.list("requests", "a request", reader::request).stream()
+    return in.list("requests", Text.of("noun.request"), reader::request).stream()
         .flatMap(Optional::stream)
         .toList();
   }
@@ -90,7 +93,7 @@ public final class RequestsReader {
     if (DeclaredRequest.reads(request.method())) {
       for (String key : List.of("risk", "idempotency-header", "probe")) {
         if (in.has(key)) {
-          in.refuse(key, "GET and HEAD only read, and have no \"%s\"".formatted(key), "remove it");
+          in.refuse(key, Text.of("request.only-reads", key), Text.of("hint.remove-it"));
         }
       }
     } else {
@@ -98,7 +101,7 @@ public final class RequestsReader {
     }
     if (requests.stream()
         .anyMatch(one -> one.is(system, request.method(), request.path().text()))) {
-      in.refuse("path", "this method and path are declared twice", "remove it");
+      in.refuse("path", Text.of("request.twice"), Text.of("hint.remove-it"));
     }
     request.probe().stream()
         .flatMap(probe -> probe.placeholders().stream())
@@ -107,8 +110,8 @@ public final class RequestsReader {
             name ->
                 in.refuse(
                     "probe",
-                    "the request's path has no placeholder \"%s\"".formatted(name),
-                    "use only the placeholders of the path"));
+                    Text.of("request.placeholder-unknown", name),
+                    Text.of("request.placeholder-unknown.hint")));
   }
 
   private Optional<Idempotency> idempotency(Binder in) {
@@ -118,7 +121,12 @@ public final class RequestsReader {
                 (value, _) ->
                     DurationText.parse(value.text())
                         .filter(given -> given.compareTo(SHORTEST_WINDOW) >= 0)
-                        .or(() -> in.isNo(value, "value for this key", "write 10m or more")))
+                        .or(
+                            () ->
+                                in.isNo(
+                                    value,
+                                    Text.of("noun.system.value"),
+                                    Text.of("request.window.hint"))))
             .orElse(SHORTEST_WINDOW);
     if (in.has("idempotency-window")) {
       in.yaml().require("idempotency-header");
@@ -133,8 +141,8 @@ public final class RequestsReader {
             () ->
                 in.isNo(
                     value,
-                    "path of a request",
-                    "write a path below the url, such as \"/flags/{flag}\", without a query or a wildcard"));
+                    Text.of("noun.request.path"),
+                    Text.of("request.path.hint", "/flags/{flag}")));
   }
 
   /** The name of a header that leaves the request where it is. */
@@ -142,8 +150,8 @@ public final class RequestsReader {
     if (ROUTING.matcher(value.text().replace('_', '-')).matches()) {
       in.refuse(
           value.place(),
-          "the header \"%s\" could send the request elsewhere".formatted(value.text()),
-          "remove it");
+          Text.of("request.routing-header", value.text()),
+          Text.of("hint.remove-it"));
       return Optional.empty();
     }
     return HEADER.read(value, in);
@@ -155,8 +163,8 @@ public final class RequestsReader {
           || taken.stream().anyMatch(value.text()::equalsIgnoreCase)) {
         in.refuse(
             value.place(),
-            "the header \"%s\" carries a credential or the idempotency key".formatted(value.text()),
-            "remove it, and write credentials as token or under secret-headers");
+            Text.of("request.credential-header", value.text()),
+            Text.of("request.credential-header.hint"));
         return Optional.empty();
       }
       return header(value, in);

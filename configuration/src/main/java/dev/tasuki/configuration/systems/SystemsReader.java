@@ -8,6 +8,7 @@ import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.policy.Contact;
 import dev.tasuki.configuration.secret.SecretReference;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.nio.file.Path;
@@ -43,12 +44,18 @@ public final class SystemsReader {
 
   public static NamedSystems systems(Binder root, boolean allowLoopback) {
     return new NamedSystems(
-        root.named("systems", "a system", "the system ", SystemsReader::system), allowLoopback);
+        root.named(
+            "systems",
+            Text.of("noun.system"),
+            name -> Text.of("subject.system", name),
+            SystemsReader::system),
+        allowLoopback);
   }
 
   private static NamedSystem system(String name, Binder in) {
     Optional<SystemKind> kind =
-        in.required("kind", ValueForm.oneOf(KINDS, "kind of system", "kinds"))
+        in.required(
+                "kind", ValueForm.oneOf(KINDS, Text.of("noun.system.kind"), Text.of("known.kinds")))
             .map(word -> SystemKind.valueOf(word.toUpperCase(Locale.ROOT).replace("-", "_")));
     if (kind.isEmpty()) {
       // Which keys it may have depends on its kind.
@@ -130,8 +137,8 @@ public final class SystemsReader {
     Map<String, Map<String, String>> declared =
         in.named(
             "repositories",
-            "a repository",
-            "the repository ",
+            Text.of("noun.repository"),
+            name -> Text.of("subject.repository", name),
             (name, one) -> DeclaredRepository.settings(name, one, project));
     for (Map<String, String> keys : declared.values()) {
       settings.putAll(keys);
@@ -143,13 +150,14 @@ public final class SystemsReader {
     http().login().require("url");
     mapping("secret-headers", RequestsReader::header, ValueForms.secret("secret-headers"), secrets);
     if (in.has("token") && secretHeaders().stream().anyMatch("Authorization"::equalsIgnoreCase)) {
-      in.refuse("token", "secret-headers sets the header Authorization already", "remove it");
+      in.refuse("token", Text.of("request.authorization-twice"), Text.of("hint.remove-it"));
     }
     return setting(
         "health",
         (value, _) ->
             value.text().contains("{")
-                ? in.isNo(value, "value for this key", "write a value such as \"/healthz\"")
+                ? in.isNo(
+                    value, Text.of("noun.system.value"), Text.of("system.example.hint", "/healthz"))
                 : RequestsReader.path(value, in).map(PathPattern::text));
   }
 
@@ -171,7 +179,8 @@ public final class SystemsReader {
     int usualPort = Map.of("implicit", 465, "none", 25).getOrDefault(tls, 587);
     settings.put("port", in.value("port", ConfigurationReader.PORT).orElse(usualPort).toString());
     if (in.has("password") && tls.equals("none")) {
-      in.refuse("tls", "the password would be sent unencrypted", "write starttls or implicit");
+      in.refuse(
+          "tls", Text.of("mail.password-unencrypted"), Text.of("mail.password-unencrypted.hint"));
     }
     return in.has("user") || in.has("password") ? require("user", "password") : this;
   }
@@ -268,7 +277,10 @@ public final class SystemsReader {
               if (entry.value() instanceof Scalar value) {
                 return names.read(entry.key(), in).flatMap(_ -> form.read(value, in));
               }
-              in.wrongKind("\"" + entry.name() + "\"", entry.value(), "text");
+              in.wrongKind(
+                  Text.of("subject.quoted", entry.name()),
+                  entry.value(),
+                  Text.of("yaml.kind.text"));
               return Optional.empty();
             })
         .forEach((name, value) -> into.put(key + "." + name, value));
@@ -280,9 +292,8 @@ public final class SystemsReader {
     if (value.text().matches("(?s).*[@?#].*")) {
       in.refuse(
           Place.ofFile(value.place().file()),
-          "the address in line %d has a user, a query or a fragment (it is not shown)"
-              .formatted(value.place().line()),
-          "write only scheme, host, port and path");
+          Text.of("system.address-has-extras", value.place().line()),
+          Text.of("system.address-has-extras.hint"));
       return Optional.empty();
     }
     return ValueForms.baseUrl(value, in);
@@ -290,6 +301,6 @@ public final class SystemsReader {
 
   static ValueForm<String> like(String pattern, String example) {
     return ValueForm.matching(
-        pattern, "value for this key", "write a value such as \"%s\"".formatted(example));
+        pattern, Text.of("noun.system.value"), Text.of("system.example.hint", example));
   }
 }

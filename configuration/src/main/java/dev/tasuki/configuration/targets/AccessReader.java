@@ -6,6 +6,7 @@ import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.systems.PrivateUrls;
 import dev.tasuki.configuration.targets.ClusterAccess.Authority;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -31,8 +32,8 @@ public final class AccessReader {
   static final ValueForm<String> ROLE =
       ValueForm.matching(
           "arn:aws[a-z-]*:iam::\\d{12}:role/[\\w+=,.@/-]+",
-          "ARN of a role",
-          "write one such as arn:aws:iam::123456789012:role/tasuki-reads");
+          Text.of("noun.role"),
+          Text.of("write.example", "arn:aws:iam::123456789012:role/tasuki-reads"));
 
   private static final Login DEFAULT = new Login.Kubeconfig(Optional.empty(), Optional.empty());
 
@@ -58,17 +59,15 @@ public final class AccessReader {
         && (endpoint.isEmpty() || access.authority().isEmpty())) {
       in.refuse(
           EKS,
-          "the cluster %s is reached by \"eks\" and lacks \"%s\""
-              .formatted(name, endpoint.isEmpty() ? ENDPOINT : AUTHORITY_DATA),
-          "aws eks describe-cluster shows endpoint and certificateAuthority.data; write them as"
-              + " \"endpoint\" and \"certificate-authority-data\"");
+          Text.of("access.eks-key-missing", name, endpoint.isEmpty() ? ENDPOINT : AUTHORITY_DATA),
+          Text.of("access.eks-key-missing.hint"));
     }
     return access;
   }
 
   /** As who changes; empty where nobody does. */
   static Optional<ClusterAccess> changing(String name, Binder cluster, ClusterAccess reading) {
-    String what = "\"change\" of the cluster " + name;
+    Text what = Text.of("subject.cluster.change", name);
     Optional<ClusterAccess> access =
         cluster
             .yaml()
@@ -76,10 +75,7 @@ public final class AccessReader {
             .flatMap(node -> cluster.bind(node, what, in -> change(name, in, reading)));
     if (access.equals(Optional.of(reading))) {
       cluster.refuse(
-          "change",
-          "\"change\" of the cluster %s names the identity that reads".formatted(name),
-          "name another one: \"context\", \"kubeconfig\", \"token-file\", or \"role\" under"
-              + " \"eks\"; without \"change\" nothing is changed there");
+          "change", Text.of("access.same-identity", name), Text.of("access.same-identity.hint"));
     }
     return access;
   }
@@ -97,11 +93,13 @@ public final class AccessReader {
   private static void oneWay(String name, Binder in) {
     List<String> ways = Stream.of(KUBECONFIG, CONTEXT, IN_CLUSTER, EKS).filter(in::has).toList();
     if (ways.size() > 1 && !ways.equals(List.of(KUBECONFIG, CONTEXT))) {
+      Text all =
+          ways.stream()
+              .map(way -> Text.of("subject.quoted", way))
+              .reduce((one, other) -> Text.of("word.both", one, other))
+              .orElseThrow();
       in.refuse(
-          ways.get(1),
-          "the cluster %s is reached in two ways: \"%s\""
-              .formatted(name, String.join("\" and \"", ways)),
-          "write \"kubeconfig\" and \"context\", or \"in-cluster\", or \"eks\"");
+          ways.get(1), Text.of("access.two-ways", name, all), Text.of("access.two-ways.hint"));
     }
   }
 
@@ -135,8 +133,8 @@ public final class AccessReader {
     if (where.isEmpty()) {
       in.refuse(
           in.yaml().place(),
-          "\"eks\" has no region, and neither has the cluster or its account",
-          "write \"region\", such as ap-northeast-1");
+          Text.of("access.region-missing"),
+          Text.of("access.region-missing.hint", "ap-northeast-1"));
     }
     return new Login.Eks(cluster, where, in.value("role", ROLE));
   }
@@ -150,17 +148,16 @@ public final class AccessReader {
     if (file.isPresent()) {
       in.refuse(
           AUTHORITY_DATA,
-          "\"%s\" and \"%s\" say the same thing twice".formatted(AUTHORITY, AUTHORITY_DATA),
-          "write one of the two");
+          Text.of("access.twice", AUTHORITY, AUTHORITY_DATA),
+          Text.of("access.twice.hint"));
     }
     if (isCertificate(data.get())) {
       return data.map(Authority.Inline::new);
     }
     in.refuse(
         AUTHORITY_DATA,
-        "\"%s\" is no certificate".formatted(AUTHORITY_DATA),
-        "write the PEM file in base64, as a kubeconfig has it, or \"%s\" with a file"
-            .formatted(AUTHORITY));
+        Text.of("value.wrong-form", AUTHORITY_DATA, Text.of("noun.certificate")),
+        Text.of("access.certificate.hint", AUTHORITY));
     return Optional.empty();
   }
 
@@ -176,10 +173,7 @@ public final class AccessReader {
   /** A token that goes out in the open is everybody's. */
   private static void secure(Binder in, String url) {
     if (!PrivateUrls.isPrivate(URI.create(url))) {
-      in.refuse(
-          ENDPOINT,
-          "\"endpoint\" is \"%s\", and tokens would go there in the open".formatted(url),
-          "write an https URL");
+      in.refuse(ENDPOINT, Text.of("access.unencrypted", url), Text.of("write.https"));
     }
   }
 }

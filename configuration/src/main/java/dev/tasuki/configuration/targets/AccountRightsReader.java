@@ -5,6 +5,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.targets.AccountRole.Narrowing;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode;
 import java.util.Map;
 import java.util.Optional;
@@ -14,25 +15,24 @@ import java.util.TreeMap;
 /** Reads the roles and the limits of an account. */
 final class AccountRightsReader {
   private static final ValueForm<Integer> TARGETS =
-      ValueForm.number(4, 1, 1_000, "number of targets", "write one from 1 to 1000");
+      ValueForm.number(
+          4, 1, 1_000, Text.of("noun.target-count"), Text.of("account.target-count.hint"));
   private static final ValueForm<String> PRINCIPAL =
       ValueForm.matching(
-          "[\\w+=,.@*-]{1,128}",
-          "name of a role, user or group",
-          "write the name without ARN and path, with * for any text");
+          "[\\w+=,.@*-]{1,128}", Text.of("noun.principal"), Text.of("account.principal.hint"));
   private static final ValueForm<String> BUCKET =
       ValueForm.matching(
-          "[a-z0-9.*-]{1,63}",
-          "name of a bucket",
-          "write the name without ARN and path, with * for any text");
+          "[a-z0-9.*-]{1,63}", Text.of("noun.bucket"), Text.of("account.principal.hint"));
   private static final ValueForm<String> TAG =
       ValueForm.matching(
           "[\\p{L}\\p{Z}\\p{N}_.:/=+@*-]{1,256}",
-          "value of a tag",
-          "write the value, or \"*\" for any");
+          Text.of("noun.tag-value"),
+          Text.of("account.tag-value.hint"));
   private static final ValueForm<String> TAG_KEY =
       ValueForm.matching(
-          "[\\p{L}\\p{Z}\\p{N}_.:/=+@-]{1,128}", "key of a tag", "write the whole key");
+          "[\\p{L}\\p{Z}\\p{N}_.:/=+@-]{1,128}",
+          Text.of("noun.tag-key"),
+          Text.of("account.tag-key.hint"));
   private static final SortedMap<String, Narrowing> NARROWINGS =
       new TreeMap<>(
           Map.of(
@@ -74,7 +74,8 @@ final class AccountRightsReader {
     if (value instanceof YamlNode.Scalar scalar) {
       return TAG.read(scalar, in);
     }
-    in.refuse(value.place(), "a protected tag has one value", "write the value, or \"*\" for any");
+    in.refuse(
+        value.place(), Text.of("account.tag-has-one-value"), Text.of("account.tag-value.hint"));
     return Optional.empty();
   }
 
@@ -87,8 +88,8 @@ final class AccountRightsReader {
         && account.change().filter(role -> role.name().equalsIgnoreCase(reads)).isPresent()) {
       in.refuse(
           "change",
-          "\"change\" of the account %s names the role that reads".formatted(account.name()),
-          "name another role");
+          Text.of("account.same-role", account.name()),
+          Text.of("account.same-role.hint"));
     }
   }
 
@@ -97,8 +98,8 @@ final class AccountRightsReader {
     if (!role.arn().isEmpty() && !account.id().isEmpty() && !role.arn().startsWith(beginning)) {
       in.refuse(
           key,
-          "the role \"%s\" is not in the account %s".formatted(role.arn(), account.name()),
-          "its ARN has to begin with " + beginning);
+          Text.of("account.role-elsewhere", role.arn(), account.name()),
+          Text.of("account.role-elsewhere.hint", beginning));
     }
   }
 }

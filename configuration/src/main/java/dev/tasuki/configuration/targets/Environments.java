@@ -1,6 +1,7 @@
 package dev.tasuki.configuration.targets;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -99,12 +100,11 @@ public final class Environments {
           Problem.warning(
                   RunbookError.CONFIGURATION_INVALID,
                   scalar.place(),
-                  "no cluster or account is in the environment \"%s\", so that this holds nowhere"
-                      .formatted(scalar.text()))
+                  Text.of("environment.empty", scalar.text()))
               .withHint(
                   NearestName.of(scalar.text(), expected)
-                      .map("did you mean \"%s\"?"::formatted)
-                      .orElse("they are in: " + String.join(", ", used))));
+                      .map(NearestName::proposal)
+                      .orElse(Text.of("environment.empty.hint", String.join(", ", used)))));
     }
   }
 
@@ -116,17 +116,16 @@ public final class Environments {
         Problem.warning(
             RunbookError.CONFIGURATION_INVALID,
             scalar.place(),
-            "nothing in this file knows an environment \"%s\", so that it counts as \"%s\""
-                .formatted(scalar.text(), PRODUCTION));
+            Text.of("environment.unknown", scalar.text(), PRODUCTION));
     place
         .problems()
         .add(
             problem.withHint(
                 NearestName.of(scalar.text(), known)
-                    .map("did you mean \"%s\"?"::formatted)
+                    .map(NearestName::proposal)
                     .orElse(
-                        "write one of: %s; or give it rules of its own under \"policy\""
-                            .formatted(String.join(", ", known)))));
+                        Text.of("write.one-of", String.join(", ", known))
+                            .then(Text.of("environment.unknown.hint")))));
     return false;
   }
 }

@@ -1,6 +1,7 @@
 package dev.tasuki.configuration.targets;
 
 import com.google.re2j.Pattern;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,9 +31,9 @@ final class OpenArguments {
   private OpenArguments() {}
 
   /** Why such a program is never allowed, whatever its arguments. */
-  static Optional<String> ofProgram(String program) {
+  static Optional<Text> ofProgram(String program) {
     return SHELLS.contains(file(program))
-        ? Optional.of("\"%s\" is a shell, which runs whatever it is given".formatted(program))
+        ? Optional.of(Text.of("command.shell", program))
         : Optional.empty();
   }
 
@@ -41,25 +42,19 @@ final class OpenArguments {
    *
    * @param at from 1; 0 is the program
    */
-  static Optional<String> ofArgument(List<String> argv, int at) {
+  static Optional<Text> ofArgument(List<String> argv, int at) {
     String pattern = argv.get(at);
     if (!ANYTHING.stream().allMatch(text -> Pattern.matches(pattern, text))) {
       return Optional.empty();
     }
     if (INTERPRETER.matcher(file(argv.getFirst())).matches()) {
-      return Optional.of(
-          "\"%s\" fits any text, and \"%s\" runs what it is given"
-              .formatted(pattern, argv.getFirst()));
+      return Optional.of(Text.of("command.open-argument", pattern, argv.getFirst()));
     }
     Optional<String> before =
         argv.subList(1, at).stream()
             .filter(one -> EVALUATES.stream().anyMatch(flag -> Pattern.matches(one, flag)))
             .findFirst();
-    return before.map(
-        flag ->
-            "\"%s\" fits any text, and stands behind \"%s\", after which many programs run what"
-                    .formatted(pattern, flag)
-                + " they are given");
+    return before.map(flag -> Text.of("command.open-argument-after-flag", pattern, flag));
   }
 
   private static String file(String program) {

@@ -6,6 +6,7 @@ import dev.tasuki.configuration.Binder;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.targets.PodWork.Command;
 import dev.tasuki.configuration.targets.PodWork.Image;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.List;
 import java.util.Optional;
@@ -15,37 +16,41 @@ public final class PodWorkReader {
   private static final ValueForm<String> PINNED =
       ValueForm.matching(
           "[a-z0-9][-a-zA-Z0-9_.:/]{0,400}@sha256:[0-9a-f]{64}",
-          "image that is pinned by its digest",
-          "write one such as registry.example.com/ops/helm@sha256: and 64 digits");
+          Text.of("noun.pinned"),
+          Text.of("write.image", "registry.example.com/ops/helm@sha256:"));
   private static final ValueForm<String> PROGRAM =
       ValueForm.matching(
-          "[-A-Za-z0-9_./+]{1,200}",
-          "program",
-          "write its name or path, such as df or /usr/bin/df");
+          "[-A-Za-z0-9_./+]{1,200}", Text.of("noun.program"), Text.of("command.path.hint"));
 
   private PodWorkReader() {}
 
   public static PodWork pods(Binder in) {
     return new PodWork(
-        in.named("images", "an image", "the image ", PodWorkReader::image),
-        in.named("commands", "a command", "the command ", PodWorkReader::command));
+        in.named(
+            "images",
+            Text.of("noun.image"),
+            name -> Text.of("subject.image", name),
+            PodWorkReader::image),
+        in.named(
+            "commands",
+            Text.of("noun.command"),
+            name -> Text.of("subject.command", name),
+            PodWorkReader::command));
   }
 
   private static Image image(String name, Binder in) {
     return new Image(
         name,
         in.required("image", PINNED).orElse(""),
-        in.values("namespaces", nameOf("namespace")),
-        in.values("service-accounts", nameOf("service account")),
+        in.values("namespaces", nameOf(Text.of("noun.namespace"))),
+        in.values("service-accounts", nameOf(Text.of("noun.service-account"))),
         in.yaml().bool("debug").orElse(false));
   }
 
   private static Command command(String name, Binder in) {
     in.yaml().require("argv");
     in.refuseEmpty(
-        "argv",
-        "\"argv\" is empty",
-        "write the program and a pattern for each argument, such as [df, -h]");
+        "argv", Text.of("value.empty", "argv"), Text.of("command.empty.hint", "[df, -h]"));
     List<Scalar> argv = in.yaml().texts("argv");
     if (!argv.isEmpty() && isProgram(argv.getFirst(), in) && arePatterns(argv, in)) {
       refuseOpenArgument(argv, in);
@@ -53,14 +58,13 @@ public final class PodWorkReader {
     return new Command(
         name,
         in.texts("argv"),
-        in.values("namespaces", nameOf("namespace")),
+        in.values("namespaces", nameOf(Text.of("noun.namespace"))),
         in.yaml().bool("safe").orElse(false));
   }
 
   private static boolean isProgram(Scalar item, Binder in) {
-    Optional<String> shell = OpenArguments.ofProgram(item.text());
-    shell.ifPresent(
-        why -> in.refuse(item.place(), why, "name the program itself that is to be run"));
+    Optional<Text> shell = OpenArguments.ofProgram(item.text());
+    shell.ifPresent(why -> in.refuse(item.place(), why, Text.of("command.shell.hint")));
     return shell.isEmpty() && PROGRAM.read(item, in).isPresent();
   }
 
@@ -72,8 +76,9 @@ public final class PodWorkReader {
       } catch (PatternSyntaxException e) {
         in.refuse(
             item.place(),
-            "\"%s\" is no pattern: %s".formatted(item.text(), e.getDescription()),
-            "write a regular expression (RE2) for the whole argument");
+            Text.of(
+                "cel.invalid-pattern", Text.of("subject.quoted", item.text()), e.getDescription()),
+            Text.of("command.pattern.hint"));
         all = false;
       }
     }
@@ -83,19 +88,21 @@ public final class PodWorkReader {
   private static void refuseOpenArgument(List<Scalar> argv, Binder in) {
     List<String> texts = argv.stream().map(Scalar::text).toList();
     for (int at = 1; at < argv.size(); at++) {
-      Optional<String> why = OpenArguments.ofArgument(texts, at);
+      Optional<Text> why = OpenArguments.ofArgument(texts, at);
       if (why.isPresent()) {
         in.refuse(
             argv.get(at).place(),
             why.get(),
-            "write what the argument may be, such as [a-z0-9-]{1,63}");
+            Text.of("command.open-argument.hint", "[a-z0-9-]{1,63}"));
         return;
       }
     }
   }
 
-  private static ValueForm<String> nameOf(String what) {
+  private static ValueForm<String> nameOf(Text what) {
     return ValueForm.matching(
-        "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?", "name of a " + what, "write it as Kubernetes does");
+        "[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?",
+        Text.of("noun.name-of", what),
+        Text.of("write.kubernetes"));
   }
 }

@@ -5,6 +5,7 @@ import dev.tasuki.configuration.CrossReferences.Kind;
 import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.ValueForm;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.time.Duration;
 import java.util.List;
@@ -16,11 +17,11 @@ import java.util.TreeSet;
 /** Reads {@code rings}, and works out which accounts and clusters each wave has. */
 public final class RingsReader {
   private static final ValueForm<Integer> AT_MOST =
-      ValueForm.number(2, 1, 20, "number of targets", "write a number from 1 to 20");
+      ValueForm.number(2, 1, 20, Text.of("noun.target-count"), Text.of("write.range", 1, 20));
   private static final ValueForm<String> BEGINNING =
       (value, in) ->
           value.text().isBlank() || value.text().contains("*")
-              ? in.isNo(value, "beginning of a name", "write how the name begins, without *")
+              ? in.isNo(value, Text.of("noun.name-prefix"), Text.of("ring.name-prefix.hint"))
               : Optional.of(value.text());
   private static final Duration LONGEST_SOAK = Duration.ofDays(400);
 
@@ -43,26 +44,22 @@ public final class RingsReader {
   }
 
   public SortedMap<String, Ring> rings(Binder root) {
-    return root.named("rings", "a ring", "the ring ", this::ring);
+    return root.named(
+        "rings", Text.of("noun.ring"), name -> Text.of("subject.ring", name), this::ring);
   }
 
   private Ring ring(String name, Binder in) {
     if (in.references().declared(Kind.TARGET, name) || name.equals("none")) {
       in.refuse(
-          in.yaml().place(),
-          "\"%s\" is the name of a target as well".formatted(name),
-          "a target's name stands for one thing; rename one of the two");
+          in.yaml().place(), Text.of("ring.name-taken", name), Text.of("target.name-taken.hint"));
     }
     List<String> except = in.values("except", Kind.TARGET);
     Optional<String> organization = in.value("organization", Kind.ACCOUNT);
     RingMembers members = new RingMembers(accounts.values(), clusters.values(), except);
     List<Ring.Wave> waves =
-        in.list("waves", "a wave", wave -> wave(wave, members, in.has("organization")));
+        in.list("waves", Text.of("noun.wave"), wave -> wave(wave, members, in.has("organization")));
     if (waves.isEmpty()) {
-      in.refuse(
-          in.yaml().place(),
-          "the ring %s has no wave".formatted(name),
-          "list them under \"waves\", the first one first");
+      in.refuse(in.yaml().place(), Text.of("ring.empty", name), Text.of("ring.empty.hint"));
     }
     return new Ring(
         name,
@@ -85,14 +82,11 @@ public final class RingsReader {
             ? members.candidates(selection, (account, _) -> !account.isEmpty())
             : members.take(selection, this::isInUnit);
     if (names.isEmpty()) {
-      in.refuse(
-          in.yaml().place(),
-          "this wave has no account or cluster of its own",
-          "choose some with \"targets\", \"units\" or \"environments\"; those of an earlier wave or of \"except\" do not count");
+      in.refuse(in.yaml().place(), Text.of("ring.wave-empty"), Text.of("ring.wave-empty.hint"));
     }
     Optional<Duration> soak = in.yaml().duration("soak").filter(Duration::isPositive);
     if (soak.filter(time -> time.compareTo(LONGEST_SOAK) > 0).isPresent()) {
-      in.refuse("soak", "\"soak\" is longer than 400 days", "write a shorter time");
+      in.refuse("soak", Text.of("ring.soak-too-long"), Text.of("ring.soak-too-long.hint"));
     }
     return new Ring.Wave(names, in.value("at-most", AT_MOST).orElse(1), soak, selection);
   }
@@ -110,10 +104,10 @@ public final class RingsReader {
     known.remove("");
     in.refuse(
         value.place(),
-        "no account is in the organizational unit \"%s\"".formatted(value.text()),
+        Text.of("ring.unit-unknown", value.text()),
         known.isEmpty()
-            ? "give each account its \"unit\""
-            : "they are in: " + String.join(", ", known));
+            ? Text.of("ring.unit-unknown.hint")
+            : Text.of("environment.empty.hint", String.join(", ", known)));
     return Optional.empty();
   }
 }

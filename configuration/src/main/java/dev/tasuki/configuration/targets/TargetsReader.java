@@ -7,6 +7,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Cluster;
 import dev.tasuki.configuration.ValueForm;
 import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.WorkerSettings;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Entry;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.Optional;
@@ -20,13 +21,13 @@ public final class TargetsReader {
   private static final String KEY_ID = "access-key-id";
   private static final String KEY = "secret-access-key";
   private static final ValueForm<String> ACCOUNT_ID =
-      ValueForm.matching("\\d{12}", "account id", "write its twelve digits, in quotes");
+      ValueForm.matching("\\d{12}", Text.of("noun.account-id"), Text.of("write.digits"));
 
   private static final ValueForm<String> UNIT =
       ValueForm.matching(
           "[^/]{1,128}(?:/[^/]{1,128}){0,4}",
-          "organizational unit",
-          "write its path below the root, such as \"Workloads/Prod\"");
+          Text.of("noun.unit"),
+          Text.of("account.unit-path.hint", "Workloads/Prod"));
 
   private final SortedMap<String, String> units = new TreeMap<>();
   private final Environments environments;
@@ -38,7 +39,11 @@ public final class TargetsReader {
 
   public SortedMap<String, Account> accounts(Binder root) {
     root.declare("accounts", Kind.ACCOUNT);
-    return root.named("accounts", "an account", "the account ", this::account);
+    return root.named(
+        "accounts",
+        Text.of("noun.account"),
+        name -> Text.of("subject.account", name),
+        this::account);
   }
 
   private Account account(String name, Binder in) {
@@ -60,13 +65,13 @@ public final class TargetsReader {
     in.value("unit", UNIT).ifPresent(unit -> units.put(name, unit));
     in.refuseEmpty(
         "regions",
-        "the account " + name + " has no region",
-        "write at least one, such as [ap-northeast-1]");
+        Text.of("account.no-region", name),
+        Text.of("account.no-region.hint", "[ap-northeast-1]"));
     if (in.has(KEY_ID) != in.has(KEY)) {
       in.refuse(
           in.yaml().place(),
-          "the account " + name + " has one of \"access-key-id\" and \"secret-access-key\"",
-          "write both, or none to use the default identity");
+          Text.of("account.half-of-pair", name, "access-key-id", "secret-access-key"),
+          Text.of("account.half-of-pair.hint"));
     }
     return account;
   }
@@ -76,13 +81,16 @@ public final class TargetsReader {
       if (root.references().declared(Kind.ACCOUNT, entry.name())) {
         root.refuse(
             entry.key().place(),
-            "\"" + entry.name() + "\" is an account as well",
-            "a target's name stands for one thing; rename one of the two");
+            Text.of("target.name-taken", entry.name()),
+            Text.of("target.name-taken.hint"));
       }
     }
     root.declare("clusters", Kind.CLUSTER);
     return root.named(
-        "clusters", "a cluster", "the cluster ", (name, in) -> cluster(name, in, accounts));
+        "clusters",
+        Text.of("noun.cluster"),
+        name -> Text.of("subject.cluster", name),
+        (name, in) -> cluster(name, in, accounts));
   }
 
   private Cluster cluster(String name, Binder in, SortedMap<String, Account> accounts) {
@@ -96,8 +104,8 @@ public final class TargetsReader {
     if (forDrills.contains(account) && !forDrills.contains(name)) {
       in.refuse(
           "account",
-          "%s is marked for drills, and its cluster %s is not".formatted(account, name),
-          "a drill on an account reaches all that is in it; mark both, or only the clusters");
+          Text.of("drills.cluster-unmarked", account, name),
+          Text.of("drills.cluster-unmarked.hint"));
     }
     return new Cluster(
         name,
@@ -127,9 +135,7 @@ public final class TargetsReader {
     if (in.yaml().bool("drills").orElse(false)) {
       if (environment.equals(Environments.PRODUCTION)) {
         in.refuse(
-            "drills",
-            "%s is in production, and is marked for drills".formatted(name),
-            "drills break things; mark a cluster or account of another environment");
+            "drills", Text.of("drills.in-production", name), Text.of("drills.in-production.hint"));
       }
       forDrills.add(name);
     }
@@ -141,8 +147,8 @@ public final class TargetsReader {
     if (known.isEmpty()) {
       in.refuse(
           value.place(),
-          "\"%s\" is nothing that is guarded in a cluster".formatted(value.text()),
-          "known: " + String.join(", ", Guarded.words()));
+          Text.of("policy.not-guarded", value.text()),
+          Text.of("policy.not-guarded.hint", String.join(", ", Guarded.words())));
     }
     return known;
   }

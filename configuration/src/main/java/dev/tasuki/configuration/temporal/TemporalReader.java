@@ -7,6 +7,7 @@ import dev.tasuki.configuration.ValueForms;
 import dev.tasuki.configuration.temporal.TemporalAccess.ClientCertificate;
 import dev.tasuki.configuration.temporal.TemporalAccess.Tls;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.YamlNode;
@@ -62,8 +63,8 @@ public final class TemporalReader {
     if (database.isPresent() && !where.matches("(localhost|127\\.0\\.0\\.1):.*")) {
       in.refuse(
           "database",
-          "the embedded Temporal listens only on this machine, and not at %s".formatted(where),
-          "remove \"database\" to use that server, or write the address 127.0.0.1:7233");
+          Text.of("temporal.embedded-not-local", where),
+          Text.of("temporal.embedded-not-local.hint"));
     }
     return new Temporal(
         where,
@@ -92,8 +93,8 @@ public final class TemporalReader {
             in,
             error,
             written.isPresent() ? in.yaml().keyPlace("profile") : Place.ofFile("TEMPORAL_PROFILE"),
-            "the Temporal profile \"%s\" is not in %s".formatted(named.get(), fileName),
-            "name one that \"temporal config list\" shows, or set TEMPORAL_CONFIG_FILE");
+            Text.of("temporal.profile-unknown", named.get(), fileName),
+            Text.of("temporal.profile-unknown.hint"));
       }
       return found;
     } catch (IOException unreadable) {
@@ -102,13 +103,13 @@ public final class TemporalReader {
           in,
           error,
           Place.ofFile(fileName),
-          "the file of Temporal's profiles cannot be read, or is not TOML",
-          "\"temporal config list\" says what is wrong with it");
+          Text.of("temporal.profiles-unreadable"),
+          Text.of("temporal.profiles-unreadable.hint"));
       return Optional.empty();
     }
   }
 
-  private static void report(Binder in, boolean error, Place place, String message, String hint) {
+  private static void report(Binder in, boolean error, Place place, Text message, Text hint) {
     Problem problem =
         error
             ? Problem.error(RunbookError.CONFIGURATION_INVALID, place, message)
@@ -120,7 +121,9 @@ public final class TemporalReader {
     Matcher address = ADDRESS.matcher(text);
     if (!address.matches() || Integer.parseInt(address.group(1)) > LAST_PORT) {
       in.refuse(
-          place, "\"%s\" is no address".formatted(text), "write host:port, such as localhost:7233");
+          place,
+          Text.of("value.wrong-form", text, Text.of("noun.address")),
+          Text.of("write.host", "localhost:7233"));
     }
     return text;
   }
@@ -145,8 +148,8 @@ public final class TemporalReader {
           in,
           false,
           place,
-          "Tasuki always verifies Temporal's certificate, so disable_host_verification is ignored",
-          "set certificate-authority and server-name under temporal.tls");
+          Text.of("temporal.always-verifies"),
+          Text.of("temporal.always-verifies.hint"));
     }
     Optional<String> serverName = own.serverName().or(() -> usual.text("tls", "server_name"));
     serverName
@@ -155,8 +158,8 @@ public final class TemporalReader {
             name ->
                 in.refuse(
                     place,
-                    "\"%s\" is no server name".formatted(name),
-                    "write a host name without a port, such as temporal.example.com"));
+                    Text.of("temporal.wrong-server-name", name),
+                    Text.of("temporal.wrong-server-name.hint")));
     return Optional.of(
         new Tls(
             own.authority().or(usual::authority),
@@ -179,9 +182,8 @@ public final class TemporalReader {
     if (certificate.isPresent() != key.isPresent()) {
       in.refuse(
           place,
-          "mTLS with Temporal needs a certificate and its key, and only %s is named"
-              .formatted(certificate.or(() -> key).orElseThrow().where()),
-          "name both of them, or neither");
+          Text.of("temporal.half-of-mtls", certificate.or(() -> key).orElseThrow().where()),
+          Text.of("temporal.half-of-mtls.hint"));
     }
     return certificate.flatMap(found -> key.map(its -> new ClientCertificate(found, its)));
   }
@@ -193,8 +195,8 @@ public final class TemporalReader {
       if (!HEADER.matcher(name).matches()) {
         in.refuse(
             "headers",
-            "\"%s\" is no name of a gRPC header".formatted(name),
-            "write it in lower case, such as x-team; it may not begin with grpc- or end with -bin");
+            Text.of("temporal.wrong-header", name),
+            Text.of("temporal.wrong-header.hint"));
       }
     }
     return headers;
@@ -202,7 +204,7 @@ public final class TemporalReader {
 
   private Optional<ValueSource> header(String name, YamlNode value) {
     if (!(value instanceof Scalar scalar)) {
-      in.wrongKind("\"" + name + "\"", value, "text");
+      in.wrongKind(Text.of("subject.quoted", name), value, Text.of("yaml.kind.text"));
       return Optional.empty();
     }
     return isReference(scalar) || name.equals("authorization")

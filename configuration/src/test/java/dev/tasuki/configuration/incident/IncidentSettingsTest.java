@@ -13,7 +13,6 @@ import dev.tasuki.incidents.rule.PagingMethod;
 import dev.tasuki.incidents.rule.SeverityRule;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.Problem;
-import dev.tasuki.values.problem.ProblemText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,10 +72,7 @@ class IncidentSettingsTest {
   private List<String> told(String text) throws IOException {
     List<Problem> problems = read(text).problems();
     assertThat(problems)
-        .allSatisfy(
-            one ->
-                assertThat(ProblemText.in(one.message(), Locale.JAPANESE))
-                    .isNotEqualTo(one.message()));
+        .allSatisfy(one -> assertThat(one.text().in(Locale.JAPANESE)).isNotEqualTo(one.message()));
     return problems.stream().map(Problem::message).toList();
   }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.Loaded;
 import dev.tasuki.record.Target;
-import dev.tasuki.values.problem.ProblemText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,8 +64,7 @@ final class NamedSystemsTest {
         .satisfies(
             problem -> {
               assertThat(problem.message()).contains(told).doesNotContain("planted");
-              assertThat(ProblemText.in(problem.message(), Locale.JAPANESE))
-                  .doesNotContainPattern("[a-z]+ [a-z]+");
+              assertThat(problem.text().in(Locale.JAPANESE)).doesNotContainPattern("[a-z]+ [a-z]+");
             });
   }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.incidents.drill;
 
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
@@ -50,7 +51,7 @@ public final class DrillFile {
   /** Empty where there are errors among the problems. */
   public static Optional<DrillScenario> read(SourceText source, Problems problems) {
     return YamlReader.read(source, problems)
-        .flatMap(root -> MappingReader.of(root, "the scenario", problems))
+        .flatMap(root -> MappingReader.of(root, Text.of("subject.scenario"), problems))
         .map(in -> new DrillFile(problems, in.requireText("target").orElse("")).scenario(in))
         .filter(_ -> !problems.hasErrors());
   }
@@ -58,19 +59,18 @@ public final class DrillFile {
   private DrillScenario scenario(MappingReader in) {
     Duration duration = in.duration("duration").orElse(Duration.ofHours(1));
     if (duration.compareTo(Duration.ofMinutes(1)) < 0 || duration.compareTo(LONGEST) > 0) {
-      wrong(in.keyPlace("duration"), "duration is out of bounds", "write a duration from 1m to 4h");
+      wrong(
+          in.keyPlace("duration"),
+          Text.of("setting.out-of-bounds", "duration"),
+          Text.of("scenario.duration.hint"));
     }
     DrillScenario scenario =
         new DrillScenario(
             matching(
-                in, "drill", "[a-z][-a-z0-9]{0,59}", "names are kebab-case, such as \"node-lost\""),
+                in, "drill", "[a-z][-a-z0-9]{0,59}", Text.of("name.kebab-case.hint", "node-lost")),
             in.find("objective").map(_ -> text(in, "objective", TEXT)).orElse(""),
             target,
-            matching(
-                in,
-                "abort-word",
-                "[\\p{L}\\p{N}ー-]{4,40}",
-                "write one word of 4 to 40 letters that nobody says by chance"),
+            matching(in, "abort-word", "[\\p{L}\\p{N}ー-]{4,40}", Text.of("scenario.word.hint")),
             duration,
             injects(in, duration),
             in.mapping("expect")
@@ -92,12 +92,15 @@ public final class DrillFile {
     in.require("injects");
     List<YamlNode> written = in.list("injects");
     if (written.size() > MOST_INJECTS) {
-      wrong(in.keyPlace("injects"), "injects is out of bounds", "write at most 50 injects");
+      wrong(
+          in.keyPlace("injects"),
+          Text.of("setting.out-of-bounds", "injects"),
+          Text.of("scenario.injects.hint"));
     }
     record Placed(Inject inject, Place place) {}
     List<Placed> placed = new ArrayList<>();
     for (YamlNode node : written) {
-      MappingReader.of(node, "an inject", problems)
+      MappingReader.of(node, Text.of("subject.inject"), problems)
           .flatMap(one -> whole(one, it -> inject(it, duration)))
           .ifPresent(inject -> placed.add(new Placed(inject, node.place())));
     }
@@ -106,18 +109,14 @@ public final class DrillFile {
         placed.stream().takeWhile(one -> !(one.inject() instanceof Inject.Alert)).toList();
     if (early.size() == written.size()) {
       wrong(
-          in.keyPlace("injects"),
-          "no inject is an alert, so nobody is paged",
-          "add one: it opens the incident");
+          in.keyPlace("injects"), Text.of("scenario.no-alert"), Text.of("scenario.no-alert.hint"));
     } else if (placed.size() == written.size()) {
       early.stream()
           .filter(one -> !(one.inject() instanceof Inject.Fault))
           .forEach(
               one ->
                   wrong(
-                      one.place(),
-                      "this inject comes before the first alert, when there is no incident to tell",
-                      "give it a later time"));
+                      one.place(), Text.of("inject.too-early"), Text.of("inject.too-early.hint")));
     }
     return placed.stream().map(Placed::inject).toList();
   }
@@ -126,17 +125,14 @@ public final class DrillFile {
     in.require("at");
     Duration at = in.duration("at").orElse(Duration.ZERO);
     if (at.compareTo(duration) >= 0) {
-      wrong(
-          in.keyPlace("at"),
-          "this inject comes when the drill is over",
-          "give it an earlier time, or the drill a longer \"duration\"");
+      wrong(in.keyPlace("at"), Text.of("inject.too-late"), Text.of("inject.too-late.hint"));
     }
     List<String> kinds = KINDS.stream().filter(kind -> in.find(kind).isPresent()).toList();
     if (kinds.size() != 1) {
       wrong(
           in.place(),
-          "an inject is exactly one of: %s".formatted(String.join(", ", KINDS)),
-          "write an inject of its own for each");
+          Text.of("inject.one-kind", String.join(", ", KINDS)),
+          Text.of("inject.one-kind.hint"));
       return Optional.empty();
     }
     return switch (kinds.getFirst()) {
@@ -170,21 +166,14 @@ public final class DrillFile {
             || lines.stream().anyMatch(line -> line.isBlank() || line.length() > TEXT))) {
       wrong(
           in.keyPlace("lines"),
-          "lines is out of bounds",
-          "write 1 to 50 lines of at most 1000 characters");
+          Text.of("setting.out-of-bounds", "lines"),
+          Text.of("scenario.lines.hint"));
     }
     SortedMap<String, Object> parameters = new TreeMap<>();
     parameters.put(
-        "group",
-        matching(
-            in, "group", "[-.\\w/#]{1,512}", "write the name of a log group of CloudWatch Logs"));
+        "group", matching(in, "group", "[-.\\w/#]{1,512}", Text.of("scenario.log-group.hint")));
     parameters.put(
-        "stream",
-        matching(
-            in,
-            "stream",
-            "[^:*]{1,512}",
-            "write the name of a new stream, without colon or asterisk"));
+        "stream", matching(in, "stream", "[^:*]{1,512}", Text.of("scenario.log-stream.hint")));
     parameters.put("lines", lines);
     return new Inject.Fault(
         at,
@@ -218,16 +207,16 @@ public final class DrillFile {
     if (text.filter(it -> it.isEmpty() || it.length() > longest).isPresent()) {
       wrong(
           in.keyPlace(key),
-          "%s is out of bounds".formatted(key),
-          "write 1 to %d characters".formatted(longest));
+          Text.of("setting.out-of-bounds", key),
+          Text.of("scenario.length.hint", longest));
     }
     return text.orElse("");
   }
 
-  private String matching(MappingReader in, String key, String pattern, String hint) {
+  private String matching(MappingReader in, String key, String pattern, Text hint) {
     Optional<String> text = in.requireText(key);
     if (text.filter(it -> !it.matches(pattern)).isPresent()) {
-      wrong(in.keyPlace(key), "%s is out of bounds".formatted(key), hint);
+      wrong(in.keyPlace(key), Text.of("setting.out-of-bounds", key), hint);
     }
     return text.orElse("");
   }
@@ -238,7 +227,7 @@ public final class DrillFile {
     return read;
   }
 
-  private void wrong(Place place, String message, String hint) {
+  private void wrong(Place place, Text message, Text hint) {
     problems.error(RunbookError.VALUE_OUT_OF_BOUNDS, place, message, hint);
   }
 }

@@ -3,7 +3,6 @@ package dev.tasuki.incidents.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.problem.ProblemText;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
@@ -21,10 +20,7 @@ class DrillFileTest {
     Problems problems = new Problems();
     assertThat(DrillFile.read(new SourceText("s.yaml", text), problems)).isEmpty();
     assertThat(problems.sorted())
-        .allSatisfy(
-            one ->
-                assertThat(ProblemText.in(one.message(), Locale.JAPANESE))
-                    .isNotEqualTo(one.message()));
+        .allSatisfy(one -> assertThat(one.text().in(Locale.JAPANESE)).isNotEqualTo(one.message()));
     return problems.sorted().stream()
         .map(one -> one.place().line() + ": " + one.message())
         .toList();

@@ -8,7 +8,6 @@ import dev.tasuki.runbook.library.LeftOutRunbooks;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.problem.Problem;
-import dev.tasuki.values.problem.ProblemText;
 import dev.tasuki.values.problem.Severity;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,8 +59,8 @@ public final class RunbooksCheckup implements Checkup {
       found.add(
           Diagnosis.degraded(
               PART,
-              problem.place().file() + ": " + ProblemText.in(problem.message(), language),
-              ProblemText.in(problem.hint().orElseThrow(), language)));
+              problem.place().file() + ": " + problem.text().in(language),
+              problem.hintText().orElseThrow().in(language)));
     }
     return found;
   }
@@ -100,10 +99,10 @@ public final class RunbooksCheckup implements Checkup {
                   "runbooks.shipped",
                   runbooksAmong(library, shipped.keySet()),
                   shipped.firstKey(),
-                  ProblemText.in(first.message(), language)),
+                  first.text().in(language)),
               first
-                  .hint()
-                  .map(hint -> ProblemText.in(hint, language))
+                  .hintText()
+                  .map(hint -> hint.in(language))
                   .orElseGet(() -> messages.text("runbooks.shipped.fix"))));
     }
     return found;
@@ -144,7 +143,7 @@ public final class RunbooksCheckup implements Checkup {
   }
 
   private static String told(Problem problem, Messages messages) {
-    String message = ProblemText.in(problem.message(), messages.language());
+    String message = problem.text().in(messages.language());
     return problem.place().line() == 0
         ? message
         : messages.text("runbooks.line", problem.place().line(), message);

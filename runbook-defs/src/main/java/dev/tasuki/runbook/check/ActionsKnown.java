@@ -7,6 +7,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import java.util.Optional;
 
@@ -36,8 +37,8 @@ final class ActionsKnown implements Rule {
                 subject.warning(
                     RunbookError.SYSTEM_MISSING,
                     subject.sources().place(step, "action"),
-                    "without tasuki.yml, the paths and risks of these requests are not checked",
-                    "name the file with --config or TASUKI_CONFIG"));
+                    Text.of("request.unchecked"),
+                    Text.of("request.unchecked.hint")));
   }
 
   private static void check(Subject subject, PlacedStep node, String name, String... path) {
@@ -47,10 +48,10 @@ final class ActionsKnown implements Rule {
       subject.unknown(
           RunbookError.ACTION_UNKNOWN,
           place,
-          "there is no action \"%s\"".formatted(name),
+          Text.of("action.unknown", name),
           name,
           subject.catalogue().all().stream().map(ActionContract::name).toList(),
-          "actions");
+          Text.of("known.actions"));
       return;
     }
     TargetKind needed = contract.get().place();
@@ -62,9 +63,8 @@ final class ActionsKnown implements Rule {
       subject.error(
           RunbookError.INPUT_INVALID,
           place,
-          "the action \"%s\" works on a target of kind %s, but the runbook's is \"%s\""
-              .formatted(name, needed.word(), given.word()),
-          "write \"target: " + needed.word() + "\" at the top, or beside the step its name");
+          Text.of("action.wrong-target-kind", name, needed.text(), given.word()),
+          Text.of("action.wrong-target-kind.hint", needed.word()));
     }
   }
 

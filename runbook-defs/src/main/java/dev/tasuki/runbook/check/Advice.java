@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.check;
 
 import dev.tasuki.runbook.expression.FunctionNames;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.MomentText;
 import java.util.List;
 import java.util.Optional;
@@ -23,18 +24,18 @@ public final class Advice {
    * @param complaint in Tasuki's words
    * @param expression as it is written
    */
-  public static Optional<String> on(String complaint, String expression) {
+  public static Optional<Text> on(String complaint, String expression) {
     if (complaint.equals("this is no duration")) {
       return Optional.of(duration(expression));
     }
     if (complaint.equals("this is no timestamp")) {
       Matcher moment = MOMENT.matcher(expression);
       return Optional.of(
-          "write timestamp(\"%s\")"
-              .formatted(
-                  moment.find()
-                      ? MomentText.withOffset(moment.group(1)).orElse(MomentText.EXAMPLE)
-                      : MomentText.EXAMPLE));
+          Text.of(
+              "cel.timestamp.hint",
+              moment.find()
+                  ? MomentText.withOffset(moment.group(1)).orElse(MomentText.EXAMPLE)
+                  : MomentText.EXAMPLE));
     }
     Matcher takes = TAKES.matcher(complaint);
     if (takes.find()) {
@@ -43,51 +44,50 @@ public final class Advice {
     if (complaint.contains("token recognition error at: '='")
         || complaint.contains("extraneous input '='")
         || expression.matches("(?s).*[^=!<>]=[^=].*")) {
-      return Optional.of("compare with \"==\"");
+      return Optional.of(Text.of("cel.equals.hint"));
     }
     if (expression.matches("(?s).*\\s(and|or|not)\\s.*")) {
-      return Optional.of("CEL writes && for and, || for or, ! for not");
+      return Optional.of(Text.of("cel.operators.hint"));
     }
     return Optional.empty();
   }
 
-  private static String duration(String expression) {
+  private static Text duration(String expression) {
     Matcher days = DAYS.matcher(expression);
     if (!days.find()) {
-      return "write duration(\"90s\"), duration(\"15m\") or duration(\"24h\")";
+      return Text.of("cel.duration.hint");
     }
     long hours = Long.parseLong(days.group(1)) * 24;
     hours += days.group(2) == null ? 0 : Long.parseLong(days.group(2));
-    return "CEL knows no days: write duration(\"%dh\")".formatted(hours);
+    return Text.of("cel.days.hint", "duration(\"" + hours + "h\")");
   }
 
-  private static Optional<String> operands(String operator, String types) {
+  private static Optional<Text> operands(String operator, String types) {
     if (types.contains(".(") && FunctionNames.global().contains(operator)) {
-      return Optional.of("it is no method: write %s(…)".formatted(operator));
+      return Optional.of(Text.of("cel.no-method.hint", operator));
     }
     Matcher other = OTHER.matcher(types);
     if (operator.equals("orValue") && other.matches()) {
-      return Optional.of(
-          "what stands for an absent %s is no %s".formatted(other.group(1), other.group(2)));
+      return Optional.of(Text.of("cel.default-type.hint", other.group(1), other.group(2)));
     }
     if (List.of("orValue", "hasValue", "or", "value").contains(operator)) {
-      return Optional.of("the value is always there: leave out .%s(…)".formatted(operator));
+      return Optional.of(Text.of("cel.never-absent.hint", operator));
     }
     boolean whole = types.matches(".*\\bint\\b.*");
     boolean real = types.matches(".*\\bdouble\\b.*");
     boolean text = types.matches(".*\\bstring\\b.*");
     boolean duration = types.matches(".*\\bduration\\b.*");
     if (whole && real && operator.matches("[-+*/%]")) {
-      return Optional.of("arithmetic does not mix int and double: write 2.0 for 2, or double(…)");
+      return Optional.of(Text.of("cel.int-and-double.hint"));
     }
     if (duration && text) {
-      return Optional.of("a duration in an expression is written duration(\"90s\")");
+      return Optional.of(Text.of("cel.duration-literal.hint"));
     }
     if (text && operator.equals("+")) {
-      return Optional.of("make text of it: string(…)");
+      return Optional.of(Text.of("cel.to-text.hint"));
     }
     if (text && (whole || real)) {
-      return Optional.of("the one is text, the other a number: int(…) or string(…)");
+      return Optional.of(Text.of("cel.text-and-number.hint"));
     }
     return Optional.empty();
   }

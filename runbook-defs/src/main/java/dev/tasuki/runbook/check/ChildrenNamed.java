@@ -5,6 +5,7 @@ import dev.tasuki.runbook.definition.ChildMode;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 
 /**
  * A runbook that is run to diagnose is named: one that is chosen while the run goes on was not
@@ -20,8 +21,8 @@ final class ChildrenNamed implements Rule {
         subject.warning(
             RunbookError.STEP_UNREACHABLE,
             subject.sources().place(run, "run"),
-            "a runbook that is chosen during the run is only proposed to responders, unless another step names it",
-            "write \"mode: propose\", so that a responder starts it, or name the runbook by its id");
+            Text.of("run.chosen"),
+            Text.of("run.chosen.hint"));
       }
     }
   }

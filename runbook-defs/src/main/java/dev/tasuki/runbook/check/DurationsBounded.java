@@ -5,7 +5,9 @@ import dev.tasuki.runbook.check.expression.ExpressionCheck;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
+import dev.tasuki.values.type.TypeText;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.time.Duration;
@@ -60,9 +62,11 @@ final class DurationsBounded implements Rule {
       subject.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           scalar.place(),
-          "\"%s\" is \"%s\", expected %s to %s"
-              .formatted(
-                  key, scalar.text(), DurationText.write(least), DurationText.write(LONGEST)));
+          Text.of(
+              "value.unexpected",
+              Text.of("subject.quoted", key),
+              scalar.text(),
+              Text.of("expected.range", DurationText.write(least), DurationText.write(LONGEST))));
     }
   }
 
@@ -73,21 +77,22 @@ final class DurationsBounded implements Rule {
   }
 
   private static void wrong(Subject subject, Scalar scalar, String key, ValueType type) {
-    String expected = key.equals("wait") ? "a duration or a timestamp" : "a duration";
-    String message = "\"%s\" is %s, expected %s".formatted(key, type.word(), expected);
+    Text expected = key.equals("wait") ? Text.of("expected.wait") : Text.of("expected.duration");
+    Text message =
+        Text.of("value.wrong-kind", Text.of("subject.quoted", key), TypeText.of(type), expected);
     switch (type) {
       case ValueType.Maybe _ ->
           subject.error(
               RunbookError.EXPRESSION_INVALID,
               scalar.place(),
               message,
-              "it may be absent; open it: .orValue(duration(\"15m\"))");
+              Text.of("absent.value").then(Text.of("absent.hint", ".orValue(duration(\"15m\"))")));
       case ValueType.Text _, ValueType.Int _, ValueType.Real _ ->
           subject.error(
               RunbookError.EXPRESSION_INVALID,
               scalar.place(),
               message,
-              "declare the parameter with \"type: duration\"");
+              Text.of("duration.type.hint"));
       default -> subject.error(RunbookError.EXPRESSION_INVALID, scalar.place(), message);
     }
   }
@@ -100,9 +105,11 @@ final class DurationsBounded implements Rule {
       subject.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           subject.sources().place(step, "stable"),
-          "\"stable\" is %s, which does not fit into \"within\", %s: it could never hold that long"
-              .formatted(DurationText.write(stable.get()), DurationText.write(within.get())),
-          "raise \"within\"");
+          Text.of(
+              "until.stable-too-long",
+              DurationText.write(stable.get()),
+              DurationText.write(within.get())),
+          Text.of("until.stable-too-long.hint"));
     }
   }
 

@@ -16,6 +16,7 @@ import dev.tasuki.runbook.parse.ParsedFile;
 import dev.tasuki.runbook.parse.ParsedRunbook;
 import dev.tasuki.runbook.parse.ParsedTexts;
 import dev.tasuki.runbook.parse.YamlFile;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -279,7 +280,7 @@ public final class FilesChecker {
 
   /** A problem of a block that shows only where it is copied in. */
   private static Problem seenIn(Judged file, Problem problem) {
-    String where = "it is so where %s runs this block".formatted(file.source().file());
-    return problem.withHint(problem.hint().map(hint -> hint + "; " + where).orElse(where));
+    Text where = Text.of("block.used-by", file.source().file());
+    return problem.withHint(problem.hintText().map(hint -> hint.then(where)).orElse(where));
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.runbook.definition.FinishFinding;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /**
@@ -40,9 +41,8 @@ final class FindingDiagnosed implements Rule {
         subject.error(
             RunbookError.KEY_MISPLACED,
             subject.sources().place(placed.step(), "finish", "finding"),
-            "\"finding: true\" needs a diagnosis before it, in a step without \"keep\"",
-            "run one of these first, or state the finding in parts: %s"
-                .formatted(String.join(", ", DIAGNOSES)));
+            Text.of("finding.undiagnosed"),
+            Text.of("finding.undiagnosed.hint", String.join(", ", DIAGNOSES)));
       }
     }
   }

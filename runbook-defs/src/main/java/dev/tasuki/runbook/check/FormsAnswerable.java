@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.AskedApprovers;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import java.util.List;
 import java.util.Optional;
@@ -32,19 +33,19 @@ final class FormsAnswerable implements Rule {
             subject
                 .sources()
                 .place(placed.step(), placed.step() instanceof Step.Ask ? "ask" : "with", "who"),
-            "nobody can answer this form: nobody is in the group %s"
-                .formatted(
-                    String.join(" or ", asked.stream().map(FormsAnswerable::quoted).toList())),
+            Text.of(
+                "form.nobody",
+                String.join(" or ", asked.stream().map(FormsAnswerable::quoted).toList())),
             hint(asked));
       }
     }
   }
 
-  private String hint(List<String> who) {
+  private Text hint(List<String> who) {
     return NearestName.of(who.getFirst(), configuration.people().groups().keySet())
         .filter(this::hasMembers)
-        .map(name -> "did you mean \"%s\"?".formatted(name))
-        .orElse("ask another group, or add members to it under \"people\" in tasuki.yml");
+        .map(NearestName::proposal)
+        .orElse(Text.of("form.nobody.hint"));
   }
 
   /** A group in which somebody is, or a person. */

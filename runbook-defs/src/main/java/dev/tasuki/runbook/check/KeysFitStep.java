@@ -7,6 +7,7 @@ import dev.tasuki.runbook.definition.Probe;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
 /**
@@ -29,29 +30,29 @@ final class KeysFitStep implements Rule {
   }
 
   private static void needsId(Subject subject, PlacedStep node) {
-    Optional<String> what = Optional.of(whatNeedsId(subject, node.step()));
+    Optional<Text> what = Optional.of(whatNeedsId(subject, node.step()));
     what.filter(text -> !text.isEmpty() && !node.step().head().named() && !node.unwinding())
         .ifPresent(
             text ->
                 subject.error(
                     RunbookError.KEY_MISSING,
                     subject.sources().place(node.step()),
-                    text + " needs an id",
-                    "add \"id: NAME\": responders approve, answer, skip and undo the step by this name"));
+                    Text.of("id.missing", text),
+                    Text.of("id.missing.hint")));
   }
 
-  private static String whatNeedsId(Subject subject, Step step) {
+  private static Text whatNeedsId(Subject subject, Step step) {
     if (subject.changes(step)) {
-      return "a step that changes something";
+      return Text.of("id.changes");
     }
     if (step.gate().isPresent()) {
-      return "a step with a gate";
+      return Text.of("id.gate");
     }
     return switch (step) {
-      case Step.Run _, Step.Block _ -> "a step that runs another file";
-      case Step.Ask _ -> "a step with a form";
-      case Step.Loop _ -> "a loop";
-      case Step.Leaf _, Step.Composite _ -> "";
+      case Step.Run _, Step.Block _ -> Text.of("id.file");
+      case Step.Ask _ -> Text.of("id.asks");
+      case Step.Loop _ -> Text.of("id.loop");
+      case Step.Leaf _, Step.Composite _ -> Text.EMPTY;
     };
   }
 
@@ -63,15 +64,15 @@ final class KeysFitStep implements Rule {
       subject.error(
           RunbookError.KEY_MISPLACED,
           subject.sources().keyPlace(node.step(), "gate"),
-          "a step inside an \"undo\" or \"finally\" has no gate: that of its step covers it",
-          "remove it");
+          Text.of("gate.in-undo"),
+          Text.of("hint.remove-it"));
     }
     if (node.step() instanceof Step.Finish) {
       subject.error(
           RunbookError.KEY_MISPLACED,
           subject.sources().keyPlace(node.step(), "finish"),
-          "an \"undo\" or \"finally\" cannot finish the run",
-          "remove it");
+          Text.of("finish.in-undo"),
+          Text.of("hint.remove-it"));
     }
   }
 
@@ -81,16 +82,18 @@ final class KeysFitStep implements Rule {
       subject.error(
           RunbookError.KEY_MISPLACED,
           subject.sources().keyPlace(action, "until"),
-          "\"until\" repeats a read, but \"%s\" changes something".formatted(action.action()),
-          "read with a step of its own after this one");
+          Text.of("until.changes", action.action()),
+          Text.of("until.changes.hint"));
     }
     if (subject.risks(action, Risk.DISRUPTIVE) && action.head().onFailure() == OnFailure.CONTINUE) {
       subject.error(
           RunbookError.KEY_MISPLACED,
           subject.sources().keyPlace(action, "on-failure"),
-          "the step \"%s\" is %s: a run may not simply go on after it has failed"
-              .formatted(action.name(), subject.risk(action).map(Risk::word).orElse("")),
-          "write \"on-failure: hold\" or \"undo\" on it");
+          Text.of(
+              "failure.may-not-continue",
+              action.name(),
+              subject.risk(action).map(Risk::word).orElse("")),
+          Text.of("failure.may-not-continue.hint"));
     }
     action.probe().ifPresent(probe -> probe(subject, action, probe, changes));
   }
@@ -100,8 +103,8 @@ final class KeysFitStep implements Rule {
       subject.error(
           RunbookError.KEY_MISPLACED,
           subject.sources().keyPlace(action, "probe"),
-          "\"%s\" only reads: a lost attempt is simply repeated".formatted(action.action()),
-          "remove \"probe\"");
+          Text.of("probe.of-read", action.action()),
+          Text.of("probe.of-read.hint"));
     }
     boolean reads =
         subject
@@ -113,9 +116,8 @@ final class KeysFitStep implements Rule {
       subject.error(
           RunbookError.KEY_MISPLACED,
           subject.sources().place(action, "probe", "action"),
-          "a \"probe\" finds out by reading, but \"%s\" changes something"
-              .formatted(probe.action()),
-          "name an action that reads, such as \"kubernetes.get\"");
+          Text.of("probe.changes", probe.action()),
+          Text.of("probe.changes.hint", "kubernetes.get"));
     }
   }
 
@@ -124,8 +126,8 @@ final class KeysFitStep implements Rule {
       subject.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           subject.sources().place(assertion, "on-failure"),
-          "an \"assert\" never continues: \"on-failure\" is \"undo\" or \"hold\" here",
-          "put a \"when\" on what depends on the condition");
+          Text.of("assert.continues"),
+          Text.of("assert.continues.hint"));
     }
   }
 
@@ -137,16 +139,15 @@ final class KeysFitStep implements Rule {
       subject.error(
           RunbookError.NAME_REPEATED,
           subject.sources().place(loop, "foreach", "as"),
-          "the item \"%s\" would hide that of the loop around this one".formatted(loop.as()),
-          "choose another name");
+          Text.of("loop.item-hidden", loop.as()),
+          Text.of("name.choose-another"));
     }
     if (loop.atMost() > loop.max()) {
       subject.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           subject.sources().place(loop, "foreach", "at-most"),
-          "\"at-most\" is %d items at once, but \"max\" allows only %d in all"
-              .formatted(loop.atMost(), loop.max()),
-          "raise \"max\", the bound of the list, or lower \"at-most\"");
+          Text.of("loop.at-most-above-max", loop.atMost(), loop.max()),
+          Text.of("loop.at-most-above-max.hint"));
     }
   }
 }

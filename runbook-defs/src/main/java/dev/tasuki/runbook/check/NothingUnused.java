@@ -9,6 +9,7 @@ import dev.tasuki.runbook.expression.References;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.StepReads;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -44,7 +45,7 @@ final class NothingUnused implements Rule {
         .temporary()
         .ifPresent(what -> read.addAll(References.ofTemplates(what.text())));
     for (Parameter parameter : subject.parameters(Optional.empty())) {
-      unless(subject, read, "params", parameter.name(), parameter, "the parameter");
+      unless(subject, read, "params", parameter.name(), parameter, Text.of("subject.parameter"));
     }
     List<PlacedStep> written = subject.written();
     for (int i = 0; i < written.size(); i++) {
@@ -52,7 +53,7 @@ final class NothingUnused implements Rule {
       switch (placed.step()) {
         case Step.Set set -> {
           for (String name : set.values().keySet()) {
-            unless(subject, read, "vars", name, set, "the variable");
+            unless(subject, read, "vars", name, set, Text.of("subject.variable"));
           }
         }
         case Step.Loop loop -> item(subject, placed, loop, written.subList(i + 1, written.size()));
@@ -68,15 +69,15 @@ final class NothingUnused implements Rule {
       String root,
       String name,
       Object part,
-      String what) {
+      Text what) {
     if (!read.contains(new Reference(root, name)) && !read.contains(new Reference(root, ""))) {
       subject.warning(
           RunbookError.UNUSED,
           part instanceof Step
               ? subject.sources().keyPlace(part, "set", name)
               : subject.sources().place(part),
-          "%s \"%s\" is never used".formatted(what, name),
-          "read it as \"%s.%s\", or remove it".formatted(root, name));
+          Text.of("unused.name", what, name),
+          Text.of("unused.name.hint", root + "." + name));
     }
   }
 
@@ -92,8 +93,8 @@ final class NothingUnused implements Rule {
       subject.warning(
           RunbookError.UNUSED,
           subject.sources().place(loop, "foreach", "as"),
-          "no step of the loop uses its item \"%s\": each turn does the same".formatted(loop.as()),
-          "use it inside, such as \"${%s}\"".formatted(loop.as()));
+          Text.of("unused.item", loop.as()),
+          Text.of("unused.item.hint", loop.as()));
     }
   }
 
@@ -118,10 +119,11 @@ final class NothingUnused implements Rule {
           RunbookError.UNUSED,
           subject.sources().place(action, "action"),
           action.head().named()
-              ? "nothing reads the answer of the step \"%s\"".formatted(action.name())
-              : "nothing can read the answer of this step: it has no id",
-          "read it as \"steps.%s\", seal it with \"evidence\", or remove the step"
-              .formatted(action.head().named() ? action.name() : "ID"));
+              ? Text.of("unused.answer", action.name())
+              : Text.of("unused.answer-without-id"),
+          Text.of(
+              "unused.answer-without-id.hint",
+              "steps." + (action.head().named() ? action.name() : "ID")));
     }
   }
 

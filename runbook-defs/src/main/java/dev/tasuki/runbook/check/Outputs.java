@@ -14,6 +14,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parameter.ParameterReading;
+import dev.tasuki.values.type.TypeText;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.ValueType.Field;
 import dev.tasuki.values.type.ValueType.Structure;
@@ -30,9 +31,9 @@ public final class Outputs {
   private static final ValueType DYN = new ValueType.Dyn();
 
   /** How the types of what steps leave behind are named; users read it. */
-  public static final String OUTPUT = "the output of ";
+  public static final String OUTPUT = TypeText.OUTPUT_OF;
 
-  static final String TURN = "an item of ";
+  static final String TURN = TypeText.ITEM_OF;
 
   private final TypedDefinition program;
   private final StepScopes scopes;
@@ -175,7 +176,7 @@ public final class Outputs {
         List.of(
             new Field("item", item(loop)),
             new Field("state", TEXT),
-            new Field("steps", new Structure("the steps in " + path(loop), inside))));
+            new Field("steps", new Structure(TypeText.STEPS_IN + path(loop), inside))));
   }
 
   private void inside(PlacedStep loop, PlacedStep around, List<Field> fields) {

@@ -7,6 +7,7 @@ import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.StepReads;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import java.util.Optional;
 
@@ -46,10 +47,8 @@ final class RetryFits implements Rule {
                 subject.warning(
                     RunbookError.STEP_UNREACHABLE,
                     subject.sources().place(read.step(), "give-up"),
-                    "once this has given up, a retry only reads again: \"%s\" is not started anew"
-                        .formatted(change.step().name()),
-                    "if it can fail after it was accepted, add: retry-from: "
-                        + change.step().name()));
+                    Text.of("retry.only-reads", change.step().name()),
+                    Text.of("retry.only-reads.hint", change.step().name())));
   }
 
   private static void check(Subject subject, PlacedStep read, String id) {
@@ -66,15 +65,14 @@ final class RetryFits implements Rule {
       subject.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           place,
-          "the step \"%s\" changes nothing that could be started anew".formatted(id),
-          "name the change whose end this step waits for");
+          Text.of("retry.changes-nothing", id),
+          Text.of("retry.changes-nothing.hint"));
     } else if (!change.get().around().filter(read::within).isPresent()) {
       subject.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           place,
-          "the step \"%s\" stands in a group that is over by then, with its lock and \"finally\""
-              .formatted(id),
-          "put both steps into one group");
+          Text.of("retry.group-over", id),
+          Text.of("retry.group-over.hint"));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.check;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.FilesChecker.Judged;
 import dev.tasuki.runbook.link.Linked;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -61,12 +62,13 @@ final class Soundness {
 
   private Problem problem(Place place, Linked.Use use) {
     Judged other = files.get(use);
-    String where = other == null ? "" : " (" + other.source().file() + ")";
     return Problem.error(
             RunbookError.FILE_NOT_SOUND,
             place,
-            "the %s \"%s\"%s has errors, so that this cannot run either"
-                .formatted(use.kind().word(), use.id(), where))
-        .withHint("fix that file first");
+            other == null
+                ? Text.of("link.has-errors", use.kind().text(), use.id())
+                : Text.of(
+                    "link.file-has-errors", use.kind().text(), use.id(), other.source().file()))
+        .withHint(Text.of("link.file-has-errors.hint"));
   }
 }

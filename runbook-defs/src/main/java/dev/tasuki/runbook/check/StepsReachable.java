@@ -5,6 +5,7 @@ import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.Slot;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,8 +20,8 @@ final class StepsReachable implements Rule {
         subject.error(
             RunbookError.STEP_UNREACHABLE,
             subject.sources().place(node.step(), "when"),
-            "this step never runs: its \"when\" is always false",
-            "remove the step, or write the condition under which it runs");
+            Text.of("unreachable.step"),
+            Text.of("unreachable.step.hint"));
       }
       if (node.step() instanceof Step.Choose choose) {
         cases(subject, choose);
@@ -39,24 +40,24 @@ final class StepsReachable implements Rule {
         subject.error(
             RunbookError.STEP_UNREACHABLE,
             subject.sources().place(one),
-            "this case is never reached: the \"when\" of an earlier one is always true",
-            "put it before that one, or make \"true\" the \"otherwise\"");
+            Text.of("unreachable.later-case"),
+            Text.of("unreachable.later-case.hint"));
       } else if (is(one.when(), "true")) {
         certain = Optional.of(one);
       } else if (is(one.when(), "false")) {
         subject.error(
             RunbookError.STEP_UNREACHABLE,
             subject.sources().place(one, "when"),
-            "this case never runs: its \"when\" is always false",
-            "remove it, or write the condition under which it runs");
+            Text.of("unreachable.case"),
+            Text.of("unreachable.case.hint"));
       }
     }
     if (certain.isPresent() && !choose.otherwise().isEmpty()) {
       subject.error(
           RunbookError.STEP_UNREACHABLE,
           subject.sources().keyPlace(choose, "otherwise"),
-          "\"otherwise\" is never reached: the \"when\" of a case is always true",
-          "remove that case, and keep its steps as \"otherwise\"");
+          Text.of("unreachable.otherwise"),
+          Text.of("unreachable.otherwise.hint"));
     }
   }
 
@@ -71,18 +72,18 @@ final class StepsReachable implements Rule {
           subject.error(
               RunbookError.STEP_UNREACHABLE,
               subject.sources().place(next.step()),
-              "this step never runs: %s always ends the run".formatted(name(subject, one.step())),
-              "remove it, or add a \"when\" to what ends the run");
+              Text.of("unreachable.after-end", name(subject, one.step())),
+              Text.of("unreachable.after-end.hint"));
           break;
         }
       }
     }
   }
 
-  private static String name(Subject subject, Step step) {
+  private static Text name(Subject subject, Step step) {
     return step.head().named()
-        ? "\"" + step.name() + "\" before it"
-        : "the one in line " + subject.sources().place(step).line();
+        ? Text.of("unreachable.before", step.name())
+        : Text.of("unreachable.line", subject.sources().place(step).line());
   }
 
   private static boolean written(PlacedStep around) {

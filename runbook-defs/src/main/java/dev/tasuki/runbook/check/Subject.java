@@ -16,6 +16,7 @@ import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.ParsedRunbook;
 import dev.tasuki.runbook.parse.Sources;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -142,15 +143,15 @@ public final class Subject {
     problems.add(problem);
   }
 
-  public void error(RunbookError code, Place place, String message) {
+  public void error(RunbookError code, Place place, Text message) {
     problems.error(code, place, message);
   }
 
-  public void error(RunbookError code, Place place, String message, String hint) {
+  public void error(RunbookError code, Place place, Text message, Text hint) {
     problems.error(code, place, message, hint);
   }
 
-  public void warning(RunbookError code, Place place, String message, String hint) {
+  public void warning(RunbookError code, Place place, Text message, Text hint) {
     problems.add(Problem.warning(code, place, message).withHint(hint));
   }
 
@@ -158,10 +159,10 @@ public final class Subject {
   public void unknown(
       RunbookError code,
       Place place,
-      String message,
+      Text message,
       String written,
       Collection<String> known,
-      String what) {
+      Text what) {
     Problem problem = Problem.error(code, place, message);
     problems.add(NearestName.hint(written, known, what).map(problem::withHint).orElse(problem));
   }

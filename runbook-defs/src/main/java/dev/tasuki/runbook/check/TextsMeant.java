@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Listing;
@@ -64,9 +65,8 @@ final class TextsMeant implements Rule {
                       scalar.placeOf(
                           Math.max(0, scalar.text().indexOf(matcher.group())),
                           matcher.group().length()),
-                      "\"%s\" is text here, and looks like an expression"
-                          .formatted(matcher.group()))
-                  .withHint("write \"${" + matcher.group() + "}\" for its value"));
+                      Text.of("text.looks-like-expression", matcher.group()))
+                  .withHint(Text.of("text.looks-like-expression.hint", matcher.group())));
           return;
         }
       }

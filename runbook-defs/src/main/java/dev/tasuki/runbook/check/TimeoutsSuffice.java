@@ -6,6 +6,7 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.Duration;
 import java.util.Optional;
@@ -56,13 +57,14 @@ final class TimeoutsSuffice implements Rule {
                 subject.warning(
                     RunbookError.VALUE_OUT_OF_BOUNDS,
                     subject.sources().place(action, "timeout"),
-                    "\"timeout\" is %s, but \"%s\" may take %s%s: cut off earlier, it cannot say what it has done"
-                        .formatted(
-                            DurationText.write(time),
-                            action.action(),
-                            DurationText.write(within),
-                            action.with().containsKey(WITHIN) ? "" : " if \"within\" is left out"),
-                    "lower \"within\" in \"with\", or raise \"timeout\""));
+                    Text.of(
+                        action.with().containsKey(WITHIN)
+                            ? "timeout.below-action"
+                            : "timeout.below-action-default",
+                        DurationText.write(time),
+                        action.action(),
+                        DurationText.write(within)),
+                    Text.of("timeout.below-action.hint")));
   }
 
   /** The innermost group that ends before the action has to. */
@@ -78,12 +80,12 @@ final class TimeoutsSuffice implements Rule {
         subject.warning(
             RunbookError.VALUE_OUT_OF_BOUNDS,
             subject.sources().place(group, "timeout"),
-            "\"timeout\" is %s, but the step \"%s\" inside may take %s: cut off earlier, it cannot say what it has done"
-                .formatted(
-                    group.timeout().map(Template::text).orElse(""),
-                    node.step().name(),
-                    DurationText.write(within)),
-            "give that step a shorter \"within\", or raise \"timeout\"");
+            Text.of(
+                "timeout.below-step",
+                group.timeout().map(Template::text).orElse(""),
+                node.step().name(),
+                DurationText.write(within)),
+            Text.of("timeout.below-step.hint"));
         return;
       }
     }

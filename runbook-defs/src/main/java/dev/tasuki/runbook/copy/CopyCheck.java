@@ -5,6 +5,7 @@ import dev.tasuki.runbook.link.Translation;
 import dev.tasuki.runbook.parse.FileParser;
 import dev.tasuki.runbook.parse.ParsedFile;
 import dev.tasuki.runbook.parse.YamlFile;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -39,9 +40,8 @@ public final class CopyCheck {
           Problem.warning(
                   RunbookError.FILE_UNREADABLE,
                   Place.ofFile(file.toString()),
-                  "the record of what this copy was made from is damaged")
-              .withHint(
-                  "restore it from version control, or delete it to stop following the shipped runbook"));
+                  Text.of("origin.damaged"))
+              .withHint(Text.of("origin.damaged.hint")));
     }
     List<Problem> warnings = new ArrayList<>();
     upstream(origin.get(), runbook).ifPresent(warnings::add);
@@ -59,11 +59,8 @@ public final class CopyCheck {
     if (latest.files().isEmpty()) {
       return Optional.of(
           Problem.warning(
-                  RunbookError.FILE_UNKNOWN,
-                  place,
-                  "this is a copy of \"%s\", which is no longer shipped"
-                      .formatted(origin.runbook()))
-              .withHint("delete %s".formatted(Origin.beside(runbook))));
+                  RunbookError.FILE_UNKNOWN, place, Text.of("origin.gone", origin.runbook()))
+              .withHint(Text.of("origin.gone.hint", Origin.beside(runbook))));
     }
     return meaning(latest).equals(meaning(origin))
         ? Optional.empty()
@@ -71,10 +68,8 @@ public final class CopyCheck {
             Problem.warning(
                     RunbookError.ORIGINAL_CHANGED,
                     place,
-                    "the shipped runbook \"%s\" has changed since this copy was made from it"
-                        .formatted(origin.runbook()))
-                .withHint(
-                    "see your changes and the shipped ones: tasuki diff %s".formatted(runbook)));
+                    Text.of("origin.changed", origin.runbook()))
+                .withHint(Text.of("origin.changed.hint", runbook)));
   }
 
   /** Without tests, comments and layout. */
@@ -107,9 +102,8 @@ public final class CopyCheck {
                     Problem.warning(
                             RunbookError.ORIGINAL_CHANGED,
                             text.place(),
-                            "the original of \"%s\" has changed, and this translation has not"
-                                .formatted(key))
-                        .withHint("update the translation"));
+                            Text.of("translation.outdated", key))
+                        .withHint(Text.of("translation.hint")));
               }
             });
     return warnings;

@@ -6,6 +6,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -118,14 +119,11 @@ public record Customised(
   private static Problem unchecked(Scalar id, String file, List<Problem> plain) {
     Problem problem =
         Problem.warning(
-            RunbookError.FILE_NOT_SOUND,
-            id.place(),
-            "\"%s\" is left out even without settings, so they were not checked"
-                .formatted(id.text()));
+            RunbookError.FILE_NOT_SOUND, id.place(), Text.of("settings.unchecked", id.text()));
     return plain.stream()
         .filter(one -> one.severity() == Severity.ERROR && one.place().file().equals(file))
         .findFirst()
-        .map(first -> problem.withHint(first.message()))
+        .map(first -> problem.withHint(first.text()))
         .orElse(problem);
   }
 
@@ -138,13 +136,13 @@ public record Customised(
     return Problem.error(
             RunbookError.RUNBOOK_UNKNOWN,
             id.place(),
-            "there is no runbook \"%s\" to customise".formatted(id.text()))
+            Text.of("settings.runbook-unknown", id.text()))
         .withHint(
             part
-                ? "set the limits of a block or guard under each runbook that uses it"
+                ? Text.of("settings.of-part.hint")
                 : NearestName.of(id.text(), known)
-                    .map("did you mean \"%s\"?"::formatted)
-                    .orElse("see the names in docs/runbooks/README.md"));
+                    .map(NearestName::proposal)
+                    .orElse(Text.of("shipped.unknown.hint")));
   }
 
   public List<Problem> allProblems() {

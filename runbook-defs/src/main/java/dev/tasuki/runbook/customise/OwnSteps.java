@@ -8,6 +8,7 @@ import dev.tasuki.runbook.definition.Phase;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Listing;
@@ -104,9 +105,8 @@ final class OwnSteps {
     problems.error(
         RunbookError.KEY_MISPLACED,
         setting.place(),
-        "\"%s\" changes nothing, so there is no point \"before-change\""
-            .formatted(runbook.definition().id()),
-        "use \"after-verify\" or \"finally\"");
+        Text.of("own-steps.no-change", runbook.definition().id()),
+        Text.of("own-steps.no-change.hint"));
     return root;
   }
 

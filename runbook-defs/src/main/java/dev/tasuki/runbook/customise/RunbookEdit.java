@@ -10,6 +10,7 @@ import dev.tasuki.runbook.parse.Limit;
 import dev.tasuki.runbook.parse.Limits;
 import dev.tasuki.runbook.pinned.AppliedSetting;
 import dev.tasuki.runbook.pinned.SettingScope;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -80,7 +81,7 @@ final class RunbookEdit {
       Problem unknown = Limits.unknown(id, entry.name(), entry.key().place(), known);
       problems.add(
           declared(entry.name()).isPresent()
-              ? unknown.withHint("it is a parameter: move it below \"parameters\"")
+              ? unknown.withHint(Text.of("limit.is-parameter"))
               : unknown);
     }
     for (Limit limit : named) {
@@ -97,8 +98,8 @@ final class RunbookEdit {
             problems.error(
                 RunbookError.VALUE_OUT_OF_BOUNDS,
                 entry.value().place(),
-                "the limit %s is \"%s\", expected %s"
-                    .formatted(limit.name(), YamlEdits.shown(entry.value()), bad.expected()));
+                Text.of(
+                    "limit.wrong", limit.name(), YamlEdits.shown(entry.value()), bad.expected()));
       }
     }
   }
@@ -137,12 +138,12 @@ final class RunbookEdit {
         Problem.error(
             RunbookError.REFERENCE_UNKNOWN,
             entry.key().place(),
-            "runbook %s has no parameter \"%s\"".formatted(id, entry.name()));
+            Text.of("argument.unknown", Text.of("subject.runbook.named", id), entry.name()));
     if (runbook.limits().stream().anyMatch(limit -> limit.name().equals(entry.name()))) {
-      return problem.withHint("it is a limit: move it below \"limits\"");
+      return problem.withHint(Text.of("parameter.is-limit"));
     }
     List<String> known = runbook.definition().parameters().stream().map(Parameter::name).toList();
-    return NearestName.hint(entry.name(), known, "parameters")
+    return NearestName.hint(entry.name(), known, Text.of("known.parameters"))
         .map(problem::withHint)
         .orElse(problem);
   }

@@ -13,6 +13,7 @@ import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.pinned.SettingScope;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -78,10 +79,10 @@ final class RunbookVariants {
       problems.error(
           RunbookError.FILE_UNKNOWN,
           own.block().place(),
-          "there is no block \"%s\"".formatted(name),
+          Text.of("block.unknown", name),
           NearestName.of(name, blocks)
-              .map("did you mean \"%s\"?"::formatted)
-              .orElse("put the block into a folder that \"runbooks\" names, or into the bundle"));
+              .map(NearestName::proposal)
+              .orElse(Text.of("block.unknown.hint")));
     }
   }
 
@@ -97,9 +98,7 @@ final class RunbookVariants {
     Optional<CheckedRunbook> found = Optional.ofNullable(checked.runbooks().get(id));
     if (found.isEmpty() && !problems.hasErrors()) {
       problems.error(
-          RunbookError.FILE_NOT_SOUND,
-          settings.runbook().place(),
-          "\"%s\" has errors with these settings".formatted(id));
+          RunbookError.FILE_NOT_SOUND, settings.runbook().place(), Text.of("settings.unsound", id));
     }
     return found;
   }
@@ -141,8 +140,8 @@ final class RunbookVariants {
       problems.error(
           RunbookError.KEY_MISPLACED,
           one.name().place(),
-          "\"%s\" has no target, so its settings cannot depend on one".formatted(id),
-          "write them directly below the runbook's id");
+          Text.of("settings.no-target", id),
+          Text.of("settings.no-target.hint"));
     }
     return kind == TargetKind.NONE;
   }
@@ -160,8 +159,7 @@ final class RunbookVariants {
       problems.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           one.name().place(),
-          "\"%s\" works on a target of kind \"%s\", and \"%s\" is none"
-              .formatted(id, kind.word(), one.name().text()));
+          Text.of("settings.wrong-target-kind", id, kind.word(), one.name().text()));
     }
     return found;
   }

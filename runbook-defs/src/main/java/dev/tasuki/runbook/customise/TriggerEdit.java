@@ -6,6 +6,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -71,7 +72,7 @@ final class TriggerEdit {
         }
       }
     }
-    checkKnown(given.name(), known, "sources");
+    checkKnown(given.name(), known, Text.of("known.sources"));
   }
 
   private void alert(Start given) {
@@ -84,16 +85,16 @@ final class TriggerEdit {
         one.startIf("alert." + fields.get(name) + " == " + Json.write(name), given.start());
       }
     }
-    checkKnown(given.name(), known, "names");
+    checkKnown(given.name(), known, Text.of("known.names"));
   }
 
-  private void checkKnown(Scalar name, SortedSet<String> known, String what) {
+  private void checkKnown(Scalar name, SortedSet<String> known, Text what) {
     if (!known.contains(name.text())) {
       Problem problem =
           Problem.error(
               RunbookError.REFERENCE_UNKNOWN,
               name.place(),
-              "no trigger of \"%s\" names \"%s\"".formatted(runbook, name.text()));
+              Text.of("trigger.unknown", runbook, name.text()));
       problems.add(
           NearestName.hint(name.text(), known, what).map(problem::withHint).orElse(problem));
     }

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.expression;
 import dev.cel.common.CelErrorCode;
 import dev.cel.common.CelIssue;
 import dev.cel.runtime.CelEvaluationException;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -20,6 +21,9 @@ final class CelComplaints {
       Pattern.compile(
           "(duration|timestamp|regex) validation failed\\. Reason: (.*)",
           Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+  private static final Pattern SYNTAX =
+      Pattern.compile(
+          "(mismatched input|extraneous input|token recognition error at:) (.+)", Pattern.DOTALL);
   private static final Pattern OPERATOR = Pattern.compile("_(.+)_|(!|-)_");
 
   private CelComplaints() {}
@@ -30,39 +34,62 @@ final class CelComplaints {
           .formatted(CelEnvironment.MOST_ITERATIONS);
     }
     String message = e.getMessage() == null ? "it fails" : e.getMessage();
-    return plain(message.replaceFirst("^evaluation error( at [^:]+:\\d+)?: ", ""));
+    return plain(message.replaceFirst("^evaluation error( at [^:]+:\\d+)?: ", "")).english();
   }
 
   static String atCompileTime(List<CelIssue> issues) {
-    return issues.isEmpty() ? "it does not compile" : plain(issues.getFirst().getMessage());
+    return issues.isEmpty()
+        ? "it does not compile"
+        : plain(issues.getFirst().getMessage()).english();
   }
 
   /** One of CEL's messages, without its own names for operators and types. */
-  static String plain(String message) {
+  static Text plain(String message) {
+    return plain(message, Text.of("subject.this-literal"));
+  }
+
+  /** The same, where a literal that is no duration, timestamp or pattern is called {@code it}. */
+  static Text plain(String message, Text it) {
     Matcher literal = LITERAL.matcher(message);
     if (literal.find()) {
       return switch (literal.group(1).toLowerCase(Locale.ROOT)) {
-        case "duration" -> "this is no duration";
-        case "timestamp" -> "this is no timestamp";
-        default -> "this is no pattern: " + literal.group(2).lines().findFirst().orElse("").strip();
+        case "duration" -> Text.of("cel.invalid-duration", it);
+        case "timestamp" -> Text.of("cel.invalid-timestamp", it);
+        default ->
+            Text.of(
+                "cel.invalid-pattern", it, literal.group(2).lines().findFirst().orElse("").strip());
       };
     }
     Matcher overload = NO_OVERLOAD.matcher(message);
     if (overload.matches()) {
-      return "%s does not take (%s)"
-          .formatted(operator(overload.group(1)), types(overload.group(2)));
+      return Text.of("cel.no-overload", operator(overload.group(1)), types(overload.group(2)));
     }
     Matcher values = NO_OVERLOAD_AT_RUN_TIME.matcher(message);
     if (values.matches()) {
-      return "%s does not take values of these kinds; make text a number with double(…), or if one may be absent, open it: .orValue(…)"
-          .formatted(operator(values.group(1)));
+      return Text.of("cel.no-overload-in-run", operator(values.group(1)));
     }
     if (message.startsWith("mismatched input '<EOF>'")) {
-      return "the expression ends too early";
+      return Text.of("cel.ends-early");
     }
     int expecting = message.indexOf(" expecting {");
     String shorter = expecting > 0 ? message.substring(0, expecting) : message;
-    return types(shorter.replace(" (in container '')", "")).strip();
+    return syntax(types(shorter.replace(" (in container '')", "")).strip());
+  }
+
+  static boolean isAboutLiteral(String message) {
+    return LITERAL.matcher(message).find();
+  }
+
+  private static Text syntax(String message) {
+    Matcher syntax = SYNTAX.matcher(message);
+    if (!syntax.matches()) {
+      return Text.literal(message);
+    }
+    return switch (syntax.group(1)) {
+      case "mismatched input" -> Text.of("cel.mismatched", syntax.group(2));
+      case "extraneous input" -> Text.of("cel.extraneous", syntax.group(2));
+      default -> Text.of("cel.token", syntax.group(2));
+    };
   }
 
   private static String operator(String name) {

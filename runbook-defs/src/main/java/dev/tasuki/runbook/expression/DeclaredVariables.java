@@ -138,7 +138,7 @@ final class DeclaredVariables {
     }
     int points = text.codePointCount(at, text.length());
     int offset = text.offsetByCodePoints(at, Math.clamp(column, 0, points));
-    return new Complaint(offset, CelComplaints.plain(issue.getMessage()));
+    return new Complaint(offset, issue.getMessage());
   }
 
   private CelType cel(ValueType type) {

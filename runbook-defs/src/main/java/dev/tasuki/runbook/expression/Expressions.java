@@ -176,7 +176,7 @@ public final class Expressions {
         .flaw()
         .ifPresent(
             flaw -> {
-              throw invalid(text, flaw.message(), null);
+              throw invalid(text, flaw.message().english(), null);
             });
     return parsed;
   }

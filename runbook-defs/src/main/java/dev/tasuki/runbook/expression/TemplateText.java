@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.expression;
 
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public record TemplateText(List<Part> parts, Optional<Flaw> flaw) {
   public record Code(String text, int offset) implements Part {}
 
   /** What is wrong, and where, in {@code char}s. */
-  public record Flaw(int offset, String message) {}
+  public record Flaw(int offset, Text message) {}
 
   /**
    * Takes text apart: CEL between a dollar sign with an opening brace and a closing brace; two
@@ -48,11 +49,11 @@ public record TemplateText(List<Part> parts, Optional<Flaw> flaw) {
       } else if (text.startsWith("${", at)) {
         int end = endOfCode(text, at + 2);
         if (end < 0) {
-          return flawed(parts, at, "the template is not closed: \"${\" has no \"}\"");
+          return flawed(parts, at, Text.of("template.unclosed"));
         }
         String code = text.substring(at + 2, end);
         if (code.isBlank()) {
-          return flawed(parts, at, "the template \"${}\" is empty");
+          return flawed(parts, at, Text.of("template.empty"));
         }
         if (!literal.isEmpty()) {
           parts.add(new Literal(literal.toString()));
@@ -73,7 +74,7 @@ public record TemplateText(List<Part> parts, Optional<Flaw> flaw) {
     return new TemplateText(parts, Optional.empty());
   }
 
-  private static TemplateText flawed(List<Part> parts, int at, String message) {
+  private static TemplateText flawed(List<Part> parts, int at, Text message) {
     return new TemplateText(parts, Optional.of(new Flaw(at, message)));
   }
 

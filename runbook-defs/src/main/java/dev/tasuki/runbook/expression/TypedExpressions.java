@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.expression;
 
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Optional;
@@ -67,9 +68,26 @@ public final class TypedExpressions {
    * What is wrong.
    *
    * @param offset in the expression, in {@code char}s
-   * @param message CEL's, without its own names for operators and types
+   * @param ofCel the message as CEL gave it
    */
-  public record Complaint(int offset, String message) {}
+  public record Complaint(int offset, String ofCel) {
+    /** In Tasuki's words. */
+    public Text text() {
+      return CelComplaints.plain(ofCel);
+    }
+
+    /** The same in English. */
+    public String message() {
+      return text().english();
+    }
+
+    /** What is wrong with this literal; empty if the complaint is about something else. */
+    public Optional<Text> about(Text literal) {
+      return CelComplaints.isAboutLiteral(ofCel)
+          ? Optional.of(CelComplaints.plain(ofCel, literal))
+          : Optional.empty();
+    }
+  }
 
   public Result check(String text) {
     SortedMap<String, ValueType> named = new TreeMap<>();

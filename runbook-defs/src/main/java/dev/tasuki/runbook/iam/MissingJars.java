@@ -7,6 +7,7 @@ import dev.tasuki.catalogue.aws.operation.SdkJars;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.CheckedRunbook;
 import dev.tasuki.runbook.iam.AccountCalls.WrittenCall;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import java.nio.file.Path;
@@ -42,8 +43,8 @@ public final class MissingJars {
                 Problem.warning(
                         RunbookError.TOOL_MISSING,
                         Place.ofFile(runbook.source().file()),
-                        "this runbook calls an AWS service whose jar is missing: %s".formatted(jar))
-                    .withHint("copy the jar back from the archive of this release"))
+                        Text.of("jar.missing", jar))
+                    .withHint(Text.of("jar.missing.hint")))
         .toList();
   }
 

@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.Choice;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +82,7 @@ public final class ChangedInputs {
                     .formatted(
                         facts.action(),
                         InputFit.shown(name),
-                        NearestName.hint(name, names, "inputs")
+                        NearestName.hint(name, names, Text.of("known.inputs"))
                             .map(hint -> "; " + hint)
                             .orElse("")));
           } else if (input.get().constant() || facts.constants().containsKey(name)) {

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.input;
 
 import dev.tasuki.catalogue.value.AnswerCompletion;
 import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.type.ValueType;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ public record FilledAnswer(SortedMap<String, ValueType> fields, boolean open) {
                 "it answers no field \"%s\"%s"
                     .formatted(
                         InputFit.shown(name),
-                        NearestName.hint(name, fields.keySet(), "fields")
+                        NearestName.hint(name, fields.keySet(), Text.of("known.fields"))
                             .map(hint -> "; " + hint)
                             .orElse("")));
             return;
@@ -101,7 +102,7 @@ public record FilledAnswer(SortedMap<String, ValueType> fields, boolean open) {
                               .formatted(
                                   name,
                                   flaw.path().isEmpty() ? "" : " at " + flaw.path(),
-                                  flaw.message().replace("the answer is", "it is"))));
+                                  flaw.message().english().replace("the answer is", "it is"))));
         });
     return complaints;
   }

@@ -101,7 +101,9 @@ final class InputFit {
     String example = "; such as \"" + input.example() + "\"";
     new InputLimits(input, InputFit::shown)
         .brokenBy(type, value)
-        .map(broken -> broken.message() + (broken.kind() == LimitKind.PATTERN ? example : ""))
+        .map(
+            broken ->
+                broken.message().english() + (broken.kind() == LimitKind.PATTERN ? example : ""))
         .ifPresent(complaints::add);
   }
 

@@ -93,7 +93,8 @@ public final class Inputs {
         .orElseThrow(
             () ->
                 invalid(
-                    action, Text.unkeyed(DurationText.complaint(what, GivenInputs.shown(value)))))
+                    action,
+                    Text.unkeyed(DurationText.complaint(what, GivenInputs.shown(value)).english())))
         .toString();
   }
 

@@ -16,6 +16,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.RunbookTestParser;
 import dev.tasuki.runbook.testing.TestedRunbooks;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -283,8 +284,8 @@ public final class Library {
           Problem.error(
                   RunbookError.FILE_UNREADABLE,
                   Place.ofFile(folder.toString()),
-                  "the folder \"%s\" cannot be read".formatted(folder))
-              .withHint("see \"runbooks\" in tasuki.yml"));
+                  Text.of("folder.unreadable", folder))
+              .withHint(Text.of("folder.unreadable.hint")));
       return List.of();
     }
   }

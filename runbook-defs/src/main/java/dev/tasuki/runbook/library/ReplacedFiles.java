@@ -7,6 +7,7 @@ import dev.tasuki.runbook.check.FilesChecker;
 import dev.tasuki.runbook.link.Linked.Use;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.ParsedRunbook;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Severity;
@@ -88,11 +89,13 @@ final class ReplacedFiles {
             RunbookError.NAME_REPEATED,
             file.sources().place(file.definition(), file.kind().word()),
             changed.isEmpty()
-                ? "this file replaces the shipped %s \"%s\", which no loaded shipped runbook uses"
-                    .formatted(use.kind().word(), use.id())
-                : "this file replaces the shipped %s \"%s\", which changes these runbooks: %s"
-                    .formatted(use.kind().word(), use.id(), String.join(", ", changed)))
-        .withHint("add \"replaces: shipped\" if you mean to replace it, or choose another id");
+                ? Text.of("shipped.unused-replaced-silently", use.kind().text(), use.id())
+                : Text.of(
+                    "shipped.replaced-silently",
+                    use.kind().text(),
+                    use.id(),
+                    String.join(", ", changed)))
+        .withHint(Text.of("shipped.replaced-silently.hint"));
   }
 
   static boolean isSilentReplacement(Problem problem) {
@@ -103,9 +106,8 @@ final class ReplacedFiles {
     return Problem.warning(
             RunbookError.FILE_UNKNOWN,
             place,
-            "there is no shipped %s \"%s\" to replace"
-                .formatted(file.kind().word(), file.definition().id()))
-        .withHint("correct the id, or remove \"replaces\"");
+            Text.of("shipped.nothing-to-replace", file.kind().text(), file.definition().id()))
+        .withHint(Text.of("shipped.nothing-to-replace.hint"));
   }
 
   /**
@@ -129,8 +131,7 @@ final class ReplacedFiles {
   }
 
   private static Problem warning(Problem error) {
-    return Problem.warning(error.code(), error.place(), error.message())
-        .withHint(
-            "a file of yours replaces one that this shipped file uses, so it is left out; rename yours to have both");
+    return Problem.warning(error.code(), error.place(), error.text())
+        .withHint(Text.of("shipped.replaced"));
   }
 }

@@ -7,6 +7,7 @@ import dev.tasuki.configuration.systems.SystemKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import java.io.IOException;
@@ -66,18 +67,18 @@ public final class ServiceTiers {
                 Problem.warning(
                         RunbookError.CONFIGURATION_INVALID,
                         Place.ofFile(file.toString()),
-                        "the tier \"%s\" of the service \"%s\" cannot be read, so it counts as unknown"
-                            .formatted(line(text), line(entity.at("/metadata/name").asText())))
-                    .withHint(
-                        "write a number from 0, such as \"tier-1\", in the annotation \"tasuki/tier\""));
+                        Text.of(
+                            "tier.unreadable",
+                            line(text),
+                            line(entity.at("/metadata/name").asText())))
+                    .withHint(Text.of("tier.unreadable.hint")));
   }
 
   private static Problem unread(Path file, Exception cause) {
     return Problem.warning(
         RunbookError.FILE_UNREADABLE,
         Place.ofFile(file.toString()),
-        "the service catalogue cannot be read, so no tier is known: %s"
-            .formatted(line(cause.toString())));
+        Text.of("tier.catalogue-unreadable", line(cause.toString())));
   }
 
   private static String line(String text) {

@@ -4,6 +4,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.parse.EachFile;
 import dev.tasuki.values.message.ResourceText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problems;
@@ -124,10 +125,9 @@ public final class ShippedFiles {
         problems.error(
             RunbookError.FILE_UNKNOWN,
             Place.ofFile("shipped[" + name + "]"),
-            "\"shipped\" in tasuki.yml names \"%s\", which is no shipped runbook or category"
-                .formatted(name),
-            NearestName.hint(name, known, "ids")
-                .orElse("see the names in docs/runbooks/README.md"));
+            Text.of("shipped.unknown", name),
+            NearestName.hint(name, known, Text.of("known.ids"))
+                .orElse(Text.of("shipped.unknown.hint")));
       }
     }
     folders

@@ -9,6 +9,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.ParsedRunbook;
 import dev.tasuki.runbook.parse.Sources;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -133,9 +134,9 @@ final class BlockCopies {
           Problem.error(
               RunbookError.FILE_UNKNOWN,
               file.sources().place(origin(run), "run"),
-              "there is no runbook or block \"%s\"".formatted(id));
+              Text.of("link.unknown", id));
       problems.add(
-          NearestName.hint(id, directory.runnableIds(), "ids")
+          NearestName.hint(id, directory.runnableIds(), Text.of("known.ids"))
               .map(problem::withHint)
               .orElse(problem));
     }
@@ -189,9 +190,8 @@ final class BlockCopies {
           problems.error(
               RunbookError.KEY_MISPLACED,
               file.sources().keyPlace(origin(run), key),
-              "\"%s\" is about runbooks that run as children, but \"%s\" is a block"
-                  .formatted(key, id),
-              "remove it: a block is copied in and runs as this runbook does");
+              Text.of("link.block-as-child", key, id),
+              Text.of("link.block-as-child.hint"));
         }
       }
     }
@@ -201,8 +201,8 @@ final class BlockCopies {
       problems.error(
           RunbookError.FILE_INCLUDES_ITSELF,
           into.sources().place(origin(first), "run"),
-          "the block includes itself: " + way,
-          "a block is copied in; what repeats is a \"foreach\" or an \"until\"");
+          Text.of("link.circle", way),
+          Text.of("link.circle.hint"));
     }
 
     private void tooMany(Step.Run first) {
@@ -211,8 +211,8 @@ final class BlockCopies {
         problems.error(
             RunbookError.VALUE_OUT_OF_BOUNDS,
             into.sources().place(origin(first), "run"),
-            "more than %d blocks are copied in, one inside the other".formatted(MOST_COPIES),
-            "run a part of it as a runbook of its own");
+            Text.of("link.too-deep", MOST_COPIES),
+            Text.of("link.too-deep.hint"));
       }
     }
   }

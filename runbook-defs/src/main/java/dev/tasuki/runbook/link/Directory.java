@@ -3,6 +3,7 @@ package dev.tasuki.runbook.link;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.ParsedRunbook;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problems;
 import java.util.Collections;
@@ -57,10 +58,9 @@ public final class Directory {
           RunbookError.NAME_REPEATED,
           place,
           first.kind() == file.kind()
-              ? "the %s \"%s\" stands in two files".formatted(file.kind().word(), id)
-              : "\"%s\" is a %s here and a %s in another file; \"run\" could mean both"
-                  .formatted(id, file.kind().word(), first.kind().word()),
-          "the other one is " + first.file());
+              ? Text.of("link.twice", file.kind().text(), id)
+              : Text.of("link.ambiguous", id, file.kind().text(), first.kind().text()),
+          Text.of("link.ambiguous.hint", first.file()));
     }
   }
 

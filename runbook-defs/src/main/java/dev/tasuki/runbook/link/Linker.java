@@ -9,6 +9,7 @@ import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parse.EachFile;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.ParsedRunbook;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -157,10 +158,10 @@ public final class Linker {
               Problem.error(
                   RunbookError.FILE_UNKNOWN,
                   place(guard),
-                  "there is no guard \"%s\"".formatted(guard.guard())),
+                  Text.of("link.guard-unknown", guard.guard())),
               guard.guard(),
               directory.guardIds(),
-              "guards");
+              Text.of("known.guards"));
         }
       }
     }
@@ -183,13 +184,13 @@ public final class Linker {
           Problem.warning(
               RunbookError.FILE_UNKNOWN,
               parsed.sources().place(finish, "finish", "next"),
-              "there is no runbook \"%s\" to propose as the next one".formatted(id)),
+              Text.of("link.next-unknown", id)),
           id,
           directory.runnableIds(),
-          "ids");
+          Text.of("known.ids"));
     }
 
-    private void missing(Problem problem, String id, SortedSet<String> known, String what) {
+    private void missing(Problem problem, String id, SortedSet<String> known, Text what) {
       problems.ifPresent(
           all -> all.add(NearestName.hint(id, known, what).map(problem::withHint).orElse(problem)));
     }

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.link;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.TemplateText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.List;
@@ -31,9 +32,8 @@ final class TranslatedNumbers {
         Problem.warning(
                 RunbookError.TEXT_MISSING,
                 translated.place(),
-                "the translation of \"%s\" has the number %s, and the original has %s"
-                    .formatted(key, stale.get(), lost.get()))
-            .withHint("update the translation"));
+                Text.of("translation.other-number", key, stale.get(), lost.get()))
+            .withHint(Text.of("translation.hint")));
   }
 
   private static List<String> numbers(String text) {

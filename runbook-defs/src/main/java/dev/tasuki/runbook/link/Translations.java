@@ -8,6 +8,7 @@ import dev.tasuki.runbook.parse.EachFile;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.ParsedRunbook;
 import dev.tasuki.runbook.parse.ParsedTexts;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -96,11 +97,8 @@ public final class Translations {
     known.addAll(directory.guardIds());
     Problem problem =
         Problem.error(
-            RunbookError.FILE_UNKNOWN,
-            file.language().place(),
-            "by their file's name these are texts of \"%s\", which is no runbook, block or guard"
-                .formatted(id));
-    return NearestName.hint(id, known, "ids").map(problem::withHint).orElse(problem);
+            RunbookError.FILE_UNKNOWN, file.language().place(), Text.of("texts.owner-unknown", id));
+    return NearestName.hint(id, known, Text.of("known.ids")).map(problem::withHint).orElse(problem);
   }
 
   private static SortedMap<String, String> given(
@@ -113,13 +111,11 @@ public final class Translations {
         Scalar written = file.keys().getOrDefault(key, entry.getValue());
         Problem problem =
             Problem.warning(
-                RunbookError.TEXT_MISSING,
-                written.place(),
-                "\"%s\" has no text \"%s\"".formatted(id, key));
+                RunbookError.TEXT_MISSING, written.place(), Text.of("texts.key-unknown", id, key));
         problems.add(
             NearestName.of(key, wanted.keySet())
-                .map(near -> problem.withHint("did you mean \"" + near + "\"?"))
-                .orElse(problem.withHint("remove it")));
+                .map(near -> problem.withHint(Text.of("name.nearest", near)))
+                .orElse(problem.withHint(Text.of("hint.remove-it"))));
       } else if (templatesFit(
           entry.getValue(), wanted.getOrDefault(key, ""), file.language().text(), problems)) {
         given.put(key, entry.getValue().text());
@@ -140,8 +136,8 @@ public final class Translations {
           Problem.warning(
                   RunbookError.TEXT_MISSING,
                   file.language().place(),
-                  "there is no translation of: " + String.join(", ", missing))
-              .withHint("they are shown as they stand in the runbook"));
+                  Text.of("texts.missing", String.join(", ", missing)))
+              .withHint(Text.of("texts.missing.hint")));
     }
   }
 
@@ -166,13 +162,14 @@ public final class Translations {
         problems.error(
             RunbookError.TEMPLATE_INVALID,
             translated.placeOf(code.offset(), code.text().length()),
-            "\"${%s}\" is not in the original text".formatted(code.text()),
+            Text.of("texts.template-unknown", code.text()),
             checked.isEmpty()
-                ? "the original has no template"
-                : "it has: "
-                    + checked.stream()
+                ? Text.of("texts.no-templates.hint")
+                : Text.of(
+                    "texts.known-templates.hint",
+                    checked.stream()
                         .map(text -> "${" + text + "}")
-                        .collect(Collectors.joining(", ")));
+                        .collect(Collectors.joining(", "))));
       }
     }
     return fit;

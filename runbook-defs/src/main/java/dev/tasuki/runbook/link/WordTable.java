@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.expression.PhraseTexts;
 import dev.tasuki.runbook.parse.ParsedTexts;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -28,18 +29,18 @@ final class WordTable {
             Problem.warning(
                     RunbookError.TEXT_MISSING,
                     word.english().place(),
-                    "no translated(…) of \"%s\" shows \"%s\"".formatted(original.id(), english))
+                    Text.of("texts.words.unused", original.id(), english))
                 .withHint(
                     NearestName.of(english, wanted)
-                        .map(near -> "did you mean \"" + near + "\"?")
-                        .orElse("remove it")));
+                        .map(NearestName::proposal)
+                        .orElse(Text.of("hint.remove-it"))));
       } else if (!PhraseTexts.places(english)
           .containsAll(PhraseTexts.places(word.translated().text()))) {
         problems.error(
             RunbookError.TEMPLATE_INVALID,
             word.translated().place(),
-            "this has a place for a value that \"%s\" does not have".formatted(english),
-            "use only the places of the English phrase");
+            Text.of("texts.words.extra-place", english),
+            Text.of("texts.words.extra-place.hint"));
       } else {
         given.put(english, word.translated().text());
       }
@@ -52,11 +53,12 @@ final class WordTable {
           Problem.warning(
                   RunbookError.TEXT_MISSING,
                   file.language().place(),
-                  "\"words\" lacks: "
-                      + wanted.stream()
+                  Text.of(
+                      "texts.words.missing",
+                      wanted.stream()
                           .map(one -> '"' + one + '"')
-                          .collect(Collectors.joining(", ")))
-              .withHint("they are shown as they stand in the runbook"));
+                          .collect(Collectors.joining(", "))))
+              .withHint(Text.of("texts.missing.hint")));
     }
     return given;
   }

@@ -4,8 +4,10 @@ import com.google.re2j.PatternSyntaxException;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.MomentText;
+import dev.tasuki.values.type.SizeUnit;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.WholeMatch;
 import java.math.BigDecimal;
@@ -23,7 +25,7 @@ public sealed interface ParameterReading {
   record Good(Object json) implements ParameterReading {}
 
   /** What was expected; follows {@code parameter NAME is "VALUE", expected}. */
-  record Bad(String expected) implements ParameterReading {}
+  record Bad(Text expected) implements ParameterReading {}
 
   /** The type of the value in expressions. */
   static ValueType typeOf(Parameter parameter) {
@@ -87,7 +89,7 @@ public sealed interface ParameterReading {
       switch (scalar(parameter.of().orElse(ParameterType.STRING), bare)) {
         case Good good -> values.add(good.json());
         case Bad bad -> {
-          return new Bad("a list in which every item is " + bad.expected());
+          return new Bad(Text.of("expected.every", bad.expected()));
         }
       }
     }
@@ -97,25 +99,30 @@ public sealed interface ParameterReading {
   /** A scalar of that type, without bounds of its own. */
   static ParameterReading scalar(ParameterType type, Object given) {
     return switch (type) {
-      case STRING, TEXT -> text(given, "", "text");
-      case QUANTITY -> text(given, pattern(type), "a quantity: \"512Mi\"");
-      case NAME -> text(given, pattern(type), "a name: small letters, digits, \"-\" and \".\"");
-      case ARN -> text(given, pattern(type), "an ARN");
-      case CIDR -> text(given, pattern(type), "a CIDR block: \"10.0.0.0/16\"");
-      case URL -> text(given, pattern(type), "a URL that begins with https://");
+      case STRING, TEXT -> text(given, "", Text.of("yaml.kind.text"));
+      case QUANTITY -> text(given, pattern(type), Text.of("expected.quantity"));
+      case NAME -> text(given, pattern(type), Text.of("expected.lower-case-name"));
+      case ARN -> text(given, pattern(type), Text.of("expected.arn"));
+      case CIDR -> text(given, pattern(type), Text.of("expected.cidr"));
+      case URL -> text(given, pattern(type), Text.of("expected.url"));
       case CLUSTER, ACCOUNT ->
-          text(given, pattern(type), "the name of a configured " + type.word());
-      case PERSON -> text(given, pattern(type), "the name of a person");
-      case GROUP -> text(given, pattern(type), "a group: \"@sre\"");
-      case RUNBOOK -> text(given, pattern(type), "the id of a runbook");
-      case SECRET -> text(given, pattern(type), "a reference: \"secret:provider/name\"");
-      case ATTACHMENT -> text(given, pattern(type), "the id of an attachment");
+          text(
+              given,
+              pattern(type),
+              Text.of(
+                  "expected.configured",
+                  Text.of(type == ParameterType.CLUSTER ? "word.cluster" : "word.account")));
+      case PERSON -> text(given, pattern(type), Text.of("expected.person"));
+      case GROUP -> text(given, pattern(type), Text.of("expected.group"));
+      case RUNBOOK -> text(given, pattern(type), Text.of("expected.runbook"));
+      case SECRET -> text(given, pattern(type), Text.of("expected.secret"));
+      case ATTACHMENT -> text(given, pattern(type), Text.of("expected.attachment"));
       case INT -> whole(given);
       case NUMBER -> number(given);
       case BOOL -> bool(given);
       case DURATION -> duration(given);
       case TIMESTAMP -> timestamp(given);
-      case LIST -> new Bad("no list inside a list");
+      case LIST -> new Bad(Text.of("expected.no-list"));
     };
   }
 
@@ -137,7 +144,7 @@ public sealed interface ParameterReading {
     };
   }
 
-  private static ParameterReading text(Object given, String pattern, String expected) {
+  private static ParameterReading text(Object given, String pattern, Text expected) {
     Optional<String> text =
         switch (given) {
           case String value -> Optional.of(value);
@@ -158,7 +165,7 @@ public sealed interface ParameterReading {
       case Long value -> new Good(value);
       case Integer value -> new Good(value.longValue());
       case String text when text.matches("[+-]?\\d{1,18}") -> new Good(Long.parseLong(text));
-      default -> new Bad("a whole number");
+      default -> new Bad(Text.of("expected.whole"));
     };
   }
 
@@ -169,7 +176,7 @@ public sealed interface ParameterReading {
       case Integer value -> new Good(value.doubleValue());
       case String text when text.matches("[+-]?\\d{1,18}(\\.\\d{1,18})?") ->
           new Good(Double.parseDouble(text));
-      default -> new Bad("a number");
+      default -> new Bad(Text.of("expected.number"));
     };
   }
 
@@ -177,7 +184,7 @@ public sealed interface ParameterReading {
     return switch (given.toString().toLowerCase(Locale.ROOT)) {
       case "true" -> new Good(true);
       case "false" -> new Good(false);
-      default -> new Bad("true or false");
+      default -> new Bad(Text.of("expected.bool"));
     };
   }
 
@@ -189,33 +196,34 @@ public sealed interface ParameterReading {
         .orElse(
             new Bad(
                 given.toString().matches("\\d{1,9}")
-                    ? "a duration with its unit: \"" + given + "s\""
-                    : "a duration: \"90s\", \"15m\" or \"1h30m\""));
+                    ? Text.of("expected.duration.unit", given + "s")
+                    : Text.of("expected.durations")));
   }
 
   private static ParameterReading timestamp(Object given) {
     return MomentText.parse(given.toString())
         .<ParameterReading>map(moment -> new Good(moment.toString()))
-        .orElse(new Bad("a timestamp with its zone: \"" + MomentText.EXAMPLE + "\""));
+        .orElse(new Bad(Text.of("expected.timestamp.zone", MomentText.EXAMPLE)));
   }
 
   /** What bound the value passes, if it passes one. */
-  private static Optional<String> beyond(Parameter parameter, Object json) {
+  private static Optional<Text> beyond(Parameter parameter, Object json) {
     // As text: a whole number that has been JSON is another Java type than it was.
     List<?> chosen = json instanceof List<?> items ? items : List.of(json);
     List<String> allowed = parameter.choices().stream().map(Json::write).toList();
     if (!allowed.isEmpty() && !allowed.containsAll(chosen.stream().map(Json::write).toList())) {
       return Optional.of(
-          "one of: "
-              + String.join(", ", parameter.choices().stream().map(Object::toString).toList()));
+          Text.of(
+              "expected.one-of",
+              String.join(", ", parameter.choices().stream().map(Object::toString).toList())));
     }
     if (parameter.pattern().isPresent() && json instanceof String text) {
       try {
         if (!WholeMatch.fits(parameter.pattern().get(), text)) {
-          return Optional.of("text that matches " + parameter.pattern().get());
+          return Optional.of(Text.of("expected.matches", parameter.pattern().get()));
         }
       } catch (PatternSyntaxException e) {
-        return Optional.of("a pattern that compiles: " + e.getDescription());
+        return Optional.of(Text.of("expected.pattern", e.getDescription()));
       }
     }
     BigDecimal size = Sizes.of(parameter.type(), json);
@@ -225,12 +233,12 @@ public sealed interface ParameterReading {
             .max()
             .map(bound -> Sizes.ofBound(parameter.type(), bound))
             .orElse(Sizes.most(parameter.type()));
-    String what = Sizes.unit(parameter.type());
+    SizeUnit unit = Sizes.unit(parameter.type());
     if (min.isPresent() && size.compareTo(min.get()) < 0) {
-      return Optional.of("at least " + Sizes.show(parameter.type(), min.get()) + what);
+      return Optional.of(unit.atLeast(Sizes.show(parameter.type(), min.get())));
     }
     if (size.compareTo(max) > 0) {
-      return Optional.of("at most " + Sizes.show(parameter.type(), max) + what);
+      return Optional.of(unit.atMost(Sizes.show(parameter.type(), max)));
     }
     return Optional.empty();
   }
@@ -274,11 +282,11 @@ public sealed interface ParameterReading {
       return isText(type) ? LONGEST_TEXT : UNBOUNDED;
     }
 
-    static String unit(ParameterType type) {
+    static SizeUnit unit(ParameterType type) {
       if (type == ParameterType.LIST) {
-        return " items";
+        return SizeUnit.ITEMS;
       }
-      return isText(type) ? " characters" : "";
+      return isText(type) ? SizeUnit.CHARACTERS : SizeUnit.NONE;
     }
 
     private static boolean isText(ParameterType type) {

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.parameter;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.type.Values;
 import dev.tasuki.values.type.VisibleText;
@@ -41,10 +42,15 @@ public final class ParameterValues {
   }
 
   /** One thing that is wrong; the message names the parameter and quotes the value. */
-  public record Complaint(String parameter, String message, Optional<String> hint) {
+  public record Complaint(String parameter, Text message, Optional<Text> hint) {
     /** Message and hint in one sentence or two. */
+    public Text whole() {
+      return hint.map(message::then).orElse(message);
+    }
+
+    /** The same in English. */
     public String text() {
-      return hint.map(h -> message + "; " + h).orElse(message);
+      return whole().english();
     }
   }
 
@@ -53,15 +59,15 @@ public final class ParameterValues {
    * {@code true}, {@code 90s}, {@code a,b}), and fills in defaults. All complaints at once.
    */
   public static Checked check(RunbookDefinition runbook, Map<String, ?> given) {
-    return check(runbook.parameters(), "runbook " + runbook.id(), given);
+    return check(runbook.parameters(), Text.of("subject.runbook.named", runbook.id()), given);
   }
 
   /** As above, for what is no runbook: a block, a guard, the fields of a form. */
   public static Checked check(List<Parameter> parameters, Map<String, ?> given) {
-    return check(parameters, "it", given);
+    return check(parameters, Text.of("subject.it"), given);
   }
 
-  private static Checked check(List<Parameter> parameters, String owner, Map<String, ?> written) {
+  private static Checked check(List<Parameter> parameters, Text owner, Map<String, ?> written) {
     SortedMap<String, Object> given = renamed(parameters, written);
     SortedMap<String, Object> values = new TreeMap<>();
     List<Complaint> complaints = new ArrayList<>();
@@ -89,8 +95,8 @@ public final class ParameterValues {
                     () ->
                         new Complaint(
                             name,
-                            "%s has no parameter \"%s\"".formatted(owner, shown(name)),
-                            NearestName.hint(name, known, "parameters"))));
+                            Text.of("argument.unknown", owner, shown(name)),
+                            NearestName.hint(name, known, Text.of("known.parameters")))));
       }
     }
     return new Checked(values, complaints);
@@ -130,32 +136,30 @@ public final class ParameterValues {
             parameter ->
                 new Complaint(
                     name,
-                    "parameter %s is also given under its former name \"%s\", with another value"
-                        .formatted(parameter.name(), name),
-                    Optional.of("give only %s".formatted(parameter.name()))));
+                    Text.of("parameter.both-names", parameter.name(), name),
+                    Optional.of(Text.of("parameter.both-names.hint", parameter.name()))));
   }
 
   private static Complaint missing(Parameter parameter) {
+    String type = parameter.type().word();
     return new Complaint(
         parameter.name(),
-        "parameter %s is missing; it is a %s%s"
-            .formatted(
-                parameter.name(),
-                parameter.type().word(),
-                parameter.description().map(text -> ": " + text).orElse("")),
-        Optional.of("give %s=VALUE".formatted(parameter.name())));
+        parameter
+            .description()
+            .map(what -> Text.of("parameter.missing-described", parameter.name(), type, what))
+            .orElseGet(() -> Text.of("parameter.missing", parameter.name(), type)),
+        Optional.of(Text.of("parameter.missing.hint", parameter.name())));
   }
 
   private static Complaint wrong(Parameter parameter, Object value, ParameterReading.Bad bad) {
     return new Complaint(
         parameter.name(),
-        "parameter %s is \"%s\", expected %s"
-            .formatted(parameter.name(), shown(value.toString()), bad.expected()),
+        Text.of("parameter.wrong", parameter.name(), shown(value.toString()), bad.expected()),
         parameter.choices().isEmpty()
             ? Optional.empty()
             : NearestName.of(
                     value.toString(), parameter.choices().stream().map(Object::toString).toList())
-                .map(name -> "did you mean \"" + name + "\"?"));
+                .map(NearestName::proposal));
   }
 
   private static String shown(String given) {

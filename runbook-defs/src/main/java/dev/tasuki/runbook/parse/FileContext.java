@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.parse;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
@@ -38,14 +39,14 @@ public final class FileContext {
 
   /** Takes a step's id into the file's one name space. */
   public void takeId(Scalar id) {
-    NameRules.checkName(id, "the step's id", problems);
+    NameRules.checkName(id, Text.of("subject.id.of", Text.of("word.step")), problems);
     Place first = ids.putIfAbsent(id.text(), id.place());
     if (first != null) {
       problems.error(
           RunbookError.NAME_REPEATED,
           id.place(),
-          "the id \"" + id.text() + "\" is taken by another step",
-          "it stands in line " + first.line() + "; ids are unique in a file");
+          Text.of("id.taken", id.text()),
+          Text.of("id.taken.hint", first.line()));
     }
   }
 
@@ -56,14 +57,13 @@ public final class FileContext {
       problems.error(
           RunbookError.NAME_REPEATED,
           name.place(),
-          "the variable \"" + name.text() + "\" is set twice, and variables never change",
-          "it is set in line %d; choose between values in one expression: when ? a : b"
-              .formatted(first.line()));
+          Text.of("variable.twice", name.text()),
+          Text.of("variable.twice.hint", first.line()));
     }
   }
 
   /** Reports a key that does not go with the others. */
-  public void misplaced(MappingReader reader, String key, String why) {
+  public void misplaced(MappingReader reader, String key, Text why) {
     reader
         .find(key)
         .ifPresent(value -> problems.error(RunbookError.KEY_MISPLACED, reader.keyPlace(key), why));

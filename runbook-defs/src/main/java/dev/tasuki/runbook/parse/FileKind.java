@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.parse;
 
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.YamlNode.Entry;
 import dev.tasuki.values.yaml.YamlNode.Mapping;
 import java.util.Arrays;
@@ -25,6 +26,17 @@ public enum FileKind {
   /** The file's first key. */
   public String word() {
     return word;
+  }
+
+  /** As messages name it. */
+  public Text text() {
+    return switch (this) {
+      case RUNBOOK -> Text.of("word.runbook");
+      case BLOCK -> Text.of("word.block");
+      case GUARD -> Text.of("word.guard");
+      case TEST -> Text.of("word.test");
+      case TEXTS -> Text.literal(word);
+    };
   }
 
   /** One sentence. */

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.parse;
 
 import dev.tasuki.catalogue.aws.operation.AwsSpelling;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -32,7 +33,7 @@ public final class FileParser {
   }
 
   private static Optional<ParsedFile> parse(String file, YamlNode root, Problems problems) {
-    Optional<MappingReader> reader = MappingReader.of(root, "the file", problems);
+    Optional<MappingReader> reader = MappingReader.of(root, Text.of("subject.file"), problems);
     if (reader.isEmpty() || !(root instanceof Mapping map)) {
       return Optional.empty();
     }
@@ -70,14 +71,15 @@ public final class FileParser {
       problems.error(
           RunbookError.KEY_MISPLACED,
           key.key().place(),
-          "\"%s\" says what the file is, and stands first".formatted(key.name()),
-          "move this line to the beginning of the file");
+          Text.of("file.kind-not-first", key.name()),
+          Text.of("file.kind-not-first.hint"));
     }
   }
 
   private static Optional<ParsedFile> noId(Entry key, Problems problems) {
     problems.add(
-        MappingReader.wrongKind("\"test\"", key.value(), "the id of the runbook that is tested"));
+        MappingReader.wrongKind(
+            Text.of("subject.quoted", "test"), key.value(), Text.of("expected.tested")));
     return Optional.empty();
   }
 
@@ -87,11 +89,10 @@ public final class FileParser {
         Problem.error(
             RunbookError.KEY_MISSING,
             first.key().place(),
-            "the file does not say what it is: its first key is \"%s\", expected one of: %s"
-                .formatted(first.name(), String.join(", ", FileKind.words())));
+            Text.of("file.kind-unknown", first.name(), String.join(", ", FileKind.words())));
     return problem.withHint(
         NearestName.of(first.name(), FileKind.words())
-            .map(name -> "did you mean \"" + name + "\"?")
-            .orElse("a runbook begins with \"runbook: ID\""));
+            .map(NearestName::proposal)
+            .orElse(Text.of("file.kind-unknown.hint")));
   }
 }

@@ -1,44 +1,43 @@
 package dev.tasuki.runbook.parse;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode.Entry;
 import java.util.Map;
 
 /** Keys that users know from other tools, and what this language has instead. */
 public final class ForeignKeys {
-  private static final Map<String, String> INSTEAD =
+  private static final Map<String, Text> INSTEAD =
       Map.ofEntries(
-          Map.entry(
-              "retry", "transient errors are retried by the action's rules until \"timeout\""),
-          Map.entry(
-              "retries", "transient errors are retried by the action's rules until \"timeout\""),
-          Map.entry("name", "write \"id\" (for expressions) or \"title\" (for readers)"),
-          Map.entry("if", "write \"when\""),
-          Map.entry("uses", "write \"action\""),
-          Map.entry("inputs", "write \"with\""),
-          Map.entry("args", "write \"with\""),
-          Map.entry("loop", "write \"foreach: { in: EXPR, as: NAME }\" beside \"steps\""),
-          Map.entry("needs", "steps run in the order of their list"),
-          Map.entry("depends-on", "steps run in the order of their list"),
-          Map.entry("continue-on-error", "write \"on-failure: continue\""),
-          Map.entry("else", "write \"otherwise\" beside \"choose\""),
-          Map.entry("switch", "write \"choose\""),
-          Map.entry("sleep", "write \"wait\""),
-          Map.entry("vars", "write \"set\""),
-          Map.entry("approval", "write \"gate\""),
-          Map.entry("rollback", "write \"undo\""));
+          Map.entry("retry", Text.of("foreign.retry.hint")),
+          Map.entry("retries", Text.of("foreign.retry.hint")),
+          Map.entry("name", Text.of("foreign.name.hint")),
+          Map.entry("if", Text.of("write.quoted", "when")),
+          Map.entry("uses", Text.of("write.quoted", "action")),
+          Map.entry("inputs", Text.of("write.quoted", "with")),
+          Map.entry("args", Text.of("write.quoted", "with")),
+          Map.entry("loop", Text.of("foreign.loop.hint")),
+          Map.entry("needs", Text.of("foreign.order.hint")),
+          Map.entry("depends-on", Text.of("foreign.order.hint")),
+          Map.entry("continue-on-error", Text.of("write.quoted", "on-failure: continue")),
+          Map.entry("else", Text.of("foreign.else.hint")),
+          Map.entry("switch", Text.of("write.quoted", "choose")),
+          Map.entry("sleep", Text.of("write.quoted", "wait")),
+          Map.entry("vars", Text.of("write.quoted", "set")),
+          Map.entry("approval", Text.of("write.quoted", "gate")),
+          Map.entry("rollback", Text.of("write.quoted", "undo")));
 
   private ForeignKeys() {}
 
   public static void report(MappingReader reader, FileContext file) {
     for (Entry entry : reader.unread()) {
-      String instead = INSTEAD.get(entry.name());
+      Text instead = INSTEAD.get(entry.name());
       if (instead != null) {
         file.problems.error(
             RunbookError.KEY_UNKNOWN,
             entry.key().place(),
-            "the step has no key \"%s\"".formatted(entry.name()),
+            Text.of("foreign.key", entry.name()),
             instead);
         reader.skip(entry.name());
       }

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.parse;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.parse.LimitsParser.Written;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -126,11 +127,8 @@ public final class Limits {
         problems.add(notDeclared(one.name(), one.from().get()));
       } else if (!read.contains(one.name()) && !problems.hasErrors()) {
         problems.add(
-            Problem.warning(
-                    RunbookError.UNUSED,
-                    one.place(),
-                    "the limit \"%s\" is never used".formatted(one.name()))
-                .withHint("read it as \"limits.%s\", or remove it".formatted(one.name())));
+            Problem.warning(RunbookError.UNUSED, one.place(), Text.of("limit.unused", one.name()))
+                .withHint(Text.of("unused.name.hint", "limits." + one.name())));
       }
     }
     return filled;
@@ -171,18 +169,15 @@ public final class Limits {
     return written.containsKey(from.text())
         ? unknown(from.text(), name, from.place(), known)
         : Problem.error(
-            RunbookError.FILE_UNKNOWN,
-            from.place(),
-            "there is no runbook, block or guard \"%s\"".formatted(from.text()));
+            RunbookError.FILE_UNKNOWN, from.place(), Text.of("limit.file-unknown", from.text()));
   }
 
   /** That the file of this id has no limit of this name. */
   public static Problem unknown(String id, String name, Place place, Collection<String> known) {
     Problem problem =
-        Problem.error(
-            RunbookError.REFERENCE_UNKNOWN,
-            place,
-            "\"%s\" has no limit \"%s\"".formatted(id, name));
-    return NearestName.hint(name, known, "limits").map(problem::withHint).orElse(problem);
+        Problem.error(RunbookError.REFERENCE_UNKNOWN, place, Text.of("limit.unknown", id, name));
+    return NearestName.hint(name, known, Text.of("known.limits"))
+        .map(problem::withHint)
+        .orElse(problem);
   }
 }

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.parse;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
@@ -30,7 +31,7 @@ final class LimitsParser {
 
   static List<Written> parse(YamlFile yaml, Problems problems) {
     FileContext file = new FileContext(yaml.source().file(), yaml.kind().orElseThrow(), problems);
-    return MappingReader.of(yaml.root().orElseThrow(), "the file", problems)
+    return MappingReader.of(yaml.root().orElseThrow(), Text.of("subject.file"), problems)
         .orElseThrow()
         .entries(KEY)
         .stream()
@@ -39,9 +40,10 @@ final class LimitsParser {
   }
 
   private static Written limit(Entry entry, FileContext file) {
-    NameRules.checkName(entry.key(), "the limit", file.problems);
+    NameRules.checkName(entry.key(), Text.of("subject.limit"), file.problems);
     Optional<MappingReader> reader =
-        MappingReader.of(entry.value(), "the limit " + entry.name(), file.problems);
+        MappingReader.of(
+            entry.value(), Text.of("subject.limit.named", entry.name()), file.problems);
     Optional<Scalar> from = reader.flatMap(keys -> keys.scalar("from"));
     if (from.isPresent()) {
       reader.orElseThrow().done();
@@ -62,9 +64,8 @@ final class LimitsParser {
       file.problems.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           keys.keyPlace("type"),
-          "a limit is of the type int, number or duration, not \"%s\""
-              .formatted(read.get().type().word()),
-          "make it a parameter with a default");
+          Text.of("limit.wrong-type", read.get().type().word()),
+          Text.of("limit.wrong-type.hint"));
       return Optional.empty();
     }
     return read.filter(parameter -> parameter.defaultValue().isPresent());

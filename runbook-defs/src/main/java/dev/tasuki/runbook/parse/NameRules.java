@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.parse;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.Set;
@@ -49,22 +50,21 @@ public final class NameRules {
   private NameRules() {}
 
   /** Whether the name may be used in expressions; a problem if not. */
-  public static boolean checkName(Scalar name, String what, Problems problems) {
+  public static boolean checkName(Scalar name, Text what, Problems problems) {
     if (RESERVED.contains(name.text())) {
       problems.error(
           RunbookError.NAME_INVALID,
           name.place(),
-          "%s \"%s\" is a word of the language".formatted(what, name.text()),
-          "choose another name");
+          Text.of("name.reserved", what, name.text()),
+          Text.of("name.choose-another"));
       return false;
     }
     if (!CAMEL.matcher(name.text()).matches()) {
       problems.error(
           RunbookError.NAME_INVALID,
           name.place(),
-          "%s \"%s\" is no name; expected camelCase, at most 63 letters and digits"
-              .formatted(what, name.text()),
-          "write \"" + camel(name.text()) + "\"");
+          Text.of("name.not-camel-case", what, name.text()),
+          Text.of("write.quoted", camel(name.text())));
       return false;
     }
     return true;
@@ -88,13 +88,13 @@ public final class NameRules {
   }
 
   /** A problem if it is not written as the ids of files are. */
-  public static void checkId(Scalar id, String what, Problems problems) {
+  public static void checkId(Scalar id, Text what, Problems problems) {
     if (!KEBAB.matcher(id.text()).matches() || id.text().length() > LONGEST_ID) {
       problems.error(
           RunbookError.NAME_INVALID,
           id.place(),
-          "%s \"%s\" is not kebab-case of at most 63 characters".formatted(what, id.text()),
-          "write small letters, digits and single hyphens: \"node-replace\"");
+          Text.of("name.not-kebab-case", what, id.text()),
+          Text.of("name.not-kebab-case.hint"));
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.parameter.ParameterReading;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.TypedJson;
@@ -29,9 +30,10 @@ public final class ParameterParser {
     List<Parameter> parameters = new ArrayList<>();
     Set<String> taken = new HashSet<>(entries.stream().map(Entry::name).toList());
     for (Entry entry : entries) {
-      NameRules.checkName(entry.key(), "the parameter", file.problems);
+      NameRules.checkName(entry.key(), Text.of("subject.parameter"), file.problems);
       Optional<Parameter> parameter =
-          MappingReader.of(entry.value(), "the parameter " + entry.name(), file.problems)
+          MappingReader.of(
+                  entry.value(), Text.of("subject.parameter.named", entry.name()), file.problems)
               .flatMap(
                   reader ->
                       parameter(
@@ -54,12 +56,12 @@ public final class ParameterParser {
     Optional<YamlNode.Scalar> former =
         reader
             .scalar("formerly")
-            .filter(name -> NameRules.checkName(name, "the parameter", file.problems));
+            .filter(name -> NameRules.checkName(name, Text.of("subject.parameter"), file.problems));
     if (former.isPresent() && !taken.add(former.get().text())) {
       file.problems.error(
           RunbookError.NAME_REPEATED,
           former.get().place(),
-          "the former name \"%s\" is already a name of a parameter".formatted(former.get().text()));
+          Text.of("parameter.former-name-taken", former.get().text()));
       return Optional.empty();
     }
     return former.map(YamlNode.Scalar::text);
@@ -99,8 +101,8 @@ public final class ParameterParser {
       file.problems.error(
           RunbookError.KEY_MISPLACED,
           reader.keyPlace("optional"),
-          "the parameter %s has a default, so that it is never absent".formatted(name),
-          "remove \"optional\" or \"default\"");
+          Text.of("parameter.optional-with-default", name),
+          Text.of("parameter.optional-with-default.hint"));
     }
     Parameter free =
         new Parameter(
@@ -132,10 +134,11 @@ public final class ParameterParser {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
-    choices.forEach(node -> value("a choice", item, node).ifPresent(allowed::add));
+    choices.forEach(node -> value(Text.of("subject.choice"), item, node).ifPresent(allowed::add));
     Parameter chosen = free.withValues(Optional.empty(), allowed);
     return Optional.of(
-        chosen.withValues(preset.flatMap(node -> value("the default", chosen, node)), allowed));
+        chosen.withValues(
+            preset.flatMap(node -> value(Text.of("subject.default"), chosen, node)), allowed));
   }
 
   private void checkOf(MappingReader reader, ParameterType type, Optional<ParameterType> of) {
@@ -143,11 +146,13 @@ public final class ParameterParser {
       file.problems.error(
           RunbookError.KEY_MISPLACED,
           reader.keyPlace("of"),
-          "\"of\" says what a list is made of, but the type is \"%s\"".formatted(type.word()));
+          Text.of("parameter.of-without-list", type.word()));
     }
     if (of.filter(ParameterType.LIST::equals).isPresent()) {
       file.problems.error(
-          RunbookError.VALUE_OUT_OF_BOUNDS, reader.keyPlace("of"), "a list holds no lists");
+          RunbookError.VALUE_OUT_OF_BOUNDS,
+          reader.keyPlace("of"),
+          Text.of("parameter.nested-list"));
     }
   }
 
@@ -162,8 +167,7 @@ public final class ParameterParser {
                 file.problems.error(
                     RunbookError.VALUE_OUT_OF_BOUNDS,
                     scalar.place(),
-                    "the pattern \"%s\" is no RE2: %s"
-                        .formatted(scalar.text(), e.getDescription()));
+                    Text.of("parameter.invalid-pattern", scalar.text(), e.getDescription()));
                 return Optional.empty();
               }
             });
@@ -179,20 +183,19 @@ public final class ParameterParser {
     return switch (ParameterReading.scalar(kind, YamlNode.toJson(node))) {
       case ParameterReading.Good good -> Optional.of(good.json());
       case ParameterReading.Bad bad -> {
-        file.problems.add(wrong("\"" + key + "\"", node, bad.expected()));
+        file.problems.add(wrong(Text.of("subject.quoted", key), node, bad.expected()));
         yield Optional.empty();
       }
     };
   }
 
-  private Optional<Object> value(String what, Parameter parameter, YamlNode node) {
+  private Optional<Object> value(Text what, Parameter parameter, YamlNode node) {
     if (node instanceof YamlNode.Scalar scalar && ValueParser.isTemplate(scalar.text())) {
       file.problems.error(
           RunbookError.TEMPLATE_INVALID,
           node.place(),
-          "%s is the template \"%s\", but it is known before a run begins"
-              .formatted(what, scalar.text()),
-          "only the fields of an \"ask\" take templates here, alone and not in a list");
+          Text.of("parameter.template", what, scalar.text()),
+          Text.of("parameter.template.hint"));
       return Optional.empty();
     }
     return switch (ParameterReading.of(
@@ -205,14 +208,14 @@ public final class ParameterParser {
     };
   }
 
-  private static Problem wrong(String what, YamlNode node, String expected) {
+  private static Problem wrong(Text what, YamlNode node, Text expected) {
     return Problem.error(
         RunbookError.VALUE_OUT_OF_BOUNDS,
         node.place(),
-        "%s is \"%s\", expected %s"
-            .formatted(
-                what,
-                node instanceof YamlNode.Scalar scalar ? scalar.text() : YamlNode.toJson(node),
-                expected));
+        Text.of(
+            "value.unexpected",
+            what,
+            node instanceof YamlNode.Scalar scalar ? scalar.text() : YamlNode.toJson(node),
+            expected));
   }
 }

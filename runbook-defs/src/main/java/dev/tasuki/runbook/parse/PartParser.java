@@ -11,6 +11,7 @@ import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.parse.step.StepParser;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
@@ -60,7 +61,9 @@ final class PartParser {
 
   private static ParsedRunbook parse(
       FileKind kind, String name, Mapping root, Problems problems, OnFailure inherited) {
-    MappingReader top = MappingReader.of(root, "the " + kind.word(), problems).orElseThrow();
+    MappingReader top =
+        MappingReader.of(root, Text.of("subject.file-of-kind", kind.text()), problems)
+            .orElseThrow();
     return new PartParser(kind, new FileContext(name, kind, problems), top).part(root, inherited);
   }
 
@@ -76,7 +79,7 @@ final class PartParser {
   private ParsedRunbook part(Mapping root, OnFailure inherited) {
     Optional<Scalar> id = top.requireScalar(kind.word());
     id.ifPresent(
-        scalar -> NameRules.checkId(scalar, "the " + kind.word() + "'s id", file.problems));
+        scalar -> NameRules.checkId(scalar, Text.of("subject.id.of", kind.text()), file.problems));
     String name = id.map(Scalar::text).orElse("");
     String title = top.text("title").orElse(name);
     var _ = top.word("replaces", Keywords.REPLACED);
@@ -91,7 +94,7 @@ final class PartParser {
     List<Step> steps = new StepParser(file, inherited).steps(items);
     SortedMap<String, Expression> outputs =
         kind == FileKind.BLOCK
-            ? ValueParser.expressions(file, top.entries("outputs"), "the output")
+            ? ValueParser.expressions(file, top.entries("outputs"), Text.of("subject.output"))
             : new TreeMap<>();
     misplaced();
     top.done();
@@ -117,8 +120,8 @@ final class PartParser {
     file.problems.error(
         RunbookError.KEY_MISSING,
         top.keyPlace("steps"),
-        "the %s has no steps".formatted(kind.word()),
-        "write \"steps:\" and a list");
+        Text.of("group.empty", Text.of("subject.file-of-kind", kind.text())),
+        Text.of("part.empty.hint"));
   }
 
   private void misplaced() {
@@ -128,25 +131,24 @@ final class PartParser {
         file.problems.error(
             RunbookError.KEY_MISPLACED,
             entry.key().place(),
-            "\"%s\" stands in a runbook, not in a %s".formatted(entry.name(), kind.word()),
+            Text.of("part.key-of-runbook", entry.name(), kind.text()),
             hint(entry.name()));
       }
     }
     if (kind == FileKind.GUARD) {
-      file.misplaced(
-          top, "outputs", "a guard has no \"outputs\": it holds, or an assert of it says why not");
+      file.misplaced(top, "outputs", Text.of("guard.no-outputs.hint"));
     }
   }
 
-  private String hint(String key) {
+  private Text hint(String key) {
     return switch (key) {
       case "preflight", "decide", "protect", "act", "verify" ->
-          "a %s has one list: \"steps\"".formatted(kind.word());
+          Text.of("part.one-list.hint", kind.text());
       case "lock", "guards", "finally", "on-failure" ->
           kind == FileKind.BLOCK
-              ? "write it on the step that runs the block, or on a group inside"
-              : "remove it; whoever uses the guard has its own";
-      default -> "remove it; the runbook that uses the %s has it".formatted(kind.word());
+              ? Text.of("part.key-on-step.hint")
+              : Text.of("part.key-of-guard-user.hint");
+      default -> Text.of("part.key-of-runbook.hint", kind.text());
     };
   }
 }

@@ -14,6 +14,7 @@ import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.parse.step.CoverParser;
 import dev.tasuki.runbook.parse.step.StepParser;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
@@ -38,13 +39,16 @@ final class RunbookParser {
   }
 
   static ParsedRunbook parse(String name, Mapping root, Problems problems) {
-    MappingReader top = MappingReader.of(root, "the runbook", problems).orElseThrow();
+    MappingReader top = MappingReader.of(root, Text.of("subject.runbook"), problems).orElseThrow();
     return new RunbookParser(new FileContext(name, FileKind.RUNBOOK, problems), top).runbook(root);
   }
 
   private ParsedRunbook runbook(Mapping root) {
     Optional<Scalar> id = top.requireScalar("runbook");
-    id.ifPresent(scalar -> NameRules.checkId(scalar, "the runbook's id", file.problems));
+    id.ifPresent(
+        scalar ->
+            NameRules.checkId(
+                scalar, Text.of("subject.id.of", Text.of("word.runbook")), file.problems));
     String title = top.requireText("title").orElse("");
     String category = top.requireText("category").orElse("");
     String owner = owner();
@@ -68,7 +72,7 @@ final class RunbookParser {
     List<GuardUse> premise = covers.guards(top, "premise");
     Optional<Template> temporary = top.text("temporary").map(Template::new);
     SortedMap<String, Expression> outputs =
-        ValueParser.expressions(file, top.entries("outputs"), "the output");
+        ValueParser.expressions(file, top.entries("outputs"), Text.of("subject.output"));
     top.done();
     RunbookDefinition definition =
         new RunbookDefinition(
@@ -93,7 +97,7 @@ final class RunbookParser {
 
   private String owner() {
     Optional<Scalar> owner = top.requireScalar("owner");
-    owner.ifPresent(scalar -> ValueParser.checkGroup(file, scalar, "the owner"));
+    owner.ifPresent(scalar -> ValueParser.checkGroup(file, scalar, Text.of("subject.owner")));
     return owner.map(Scalar::text).orElse("");
   }
 
@@ -101,7 +105,7 @@ final class RunbookParser {
     return file.each(
         top.list("triggers"),
         item ->
-            MappingReader.of(item, "the trigger", file.problems)
+            MappingReader.of(item, Text.of("subject.trigger"), file.problems)
                 .map(reader -> new TriggerParser(file).trigger(reader)));
   }
 
@@ -115,8 +119,8 @@ final class RunbookParser {
       file.problems.error(
           RunbookError.KEY_MISPLACED,
           top.keyPlace("steps"),
-          "a body has either \"steps\" or phases, this one has both",
-          "move these steps into a phase");
+          Text.of("body.steps-and-phases"),
+          Text.of("body.steps-and-phases.hint"));
     }
     if (plain.isPresent()) {
       phases.add(phase(PhaseName.STEPS, steps));
@@ -126,8 +130,8 @@ final class RunbookParser {
       file.problems.error(
           RunbookError.KEY_MISSING,
           top.place(),
-          "the runbook has no steps",
-          "write \"steps:\" or phases such as \"preflight:\" and \"act:\"");
+          Text.of("group.empty", Text.of("subject.runbook")),
+          Text.of("body.empty.hint"));
     }
     return phases;
   }

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.parse;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Schedule;
 import dev.tasuki.runbook.trigger.CronFields;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.type.DurationText;
@@ -34,13 +35,12 @@ final class ScheduleParser {
     boolean paused = reader.bool("paused").orElse(false);
     if (source.filter(name -> name.text().equals(Keywords.SCHEDULE)).isEmpty()) {
       for (String key : new String[] {"cron", "zone", "jitter", "overlap", "catch-up", "paused"}) {
-        file.misplaced(
-            reader, key, "\"%s\" goes with \"source: schedule\", not with an alert".formatted(key));
+        file.misplaced(reader, key, Text.of("schedule.key-on-alert", key));
       }
       return Optional.empty();
     }
-    missing(reader, "cron", "write five fields: cron: \"0 3 * * 1\" is Mondays at 3:00");
-    missing(reader, "zone", "write the time zone that it is meant in: zone: Asia/Tokyo");
+    missing(reader, "cron", Text.of("schedule.fields.hint"));
+    missing(reader, "zone", Text.of("schedule.zone.hint"));
     cron.ifPresent(this::checkCron);
     zone.ifPresent(this::checkZone);
     return cron.flatMap(
@@ -56,40 +56,44 @@ final class ScheduleParser {
       file.problems.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           reader.keyPlace(key),
-          "%s is out of bounds".formatted(key),
-          "write a duration from %s to 12h".formatted(DurationText.write(least)));
+          Text.of("setting.out-of-bounds", key),
+          Text.of("schedule.duration.hint", DurationText.write(least)));
     }
     return time;
   }
 
-  private void missing(MappingReader reader, String key, String hint) {
+  private void missing(MappingReader reader, String key, Text hint) {
     if (reader.find(key).isEmpty()) {
       file.problems.error(
           RunbookError.KEY_MISSING,
           reader.keyPlace("source"),
-          "the schedule has no \"%s\"".formatted(key),
+          Text.of("schedule.key-missing", key),
           hint);
     }
   }
 
   private void checkCron(Scalar cron) {
-    String why = cron.text().length() > LONGEST ? "it is longer than 100 characters" : flaw(cron);
+    Text why = cron.text().length() > LONGEST ? Text.of("schedule.too-long") : flaw(cron);
     if (!why.isEmpty()) {
       file.problems.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           cron.place(),
-          "\"cron\" is \"%s\", which is no schedule: %s".formatted(cron.text(), why),
-          "five fields: minute, hour, day of month, month, day of week (\"0 3 * * 1\")");
+          Text.of("schedule.wrong", cron.text(), why),
+          Text.of("schedule.wrong.hint"));
     }
   }
 
   /** Empty if there is none. */
-  private static String flaw(Scalar cron) {
+  private static Text flaw(Scalar cron) {
     try {
       var _ = CronFields.of(cron.text());
-      return "";
+      return Text.EMPTY;
+    } catch (CronFields.UnreadableLine e) {
+      return e.why();
     } catch (IllegalArgumentException e) {
-      return Optional.ofNullable(e.getMessage()).orElse("it cannot be read");
+      return Optional.ofNullable(e.getMessage())
+          .map(Text::literal)
+          .orElse(Text.of("schedule.unreadable"));
     }
   }
 
@@ -99,11 +103,11 @@ final class ScheduleParser {
           Problem.error(
               RunbookError.VALUE_OUT_OF_BOUNDS,
               zone.place(),
-              "there is no time zone \"%s\"".formatted(zone.text()));
+              Text.of("schedule.zone-unknown", zone.text()));
       file.problems.add(
           NearestName.of(zone.text(), ZoneId.getAvailableZoneIds())
-              .map(name -> problem.withHint("did you mean \"" + name + "\"?"))
-              .orElse(problem.withHint("write its IANA name, such as Asia/Tokyo or UTC")));
+              .map(name -> problem.withHint(Text.of("name.nearest", name)))
+              .orElse(problem.withHint(Text.of("schedule.zone-unknown.hint"))));
     }
   }
 }

@@ -1,9 +1,9 @@
 package dev.tasuki.runbook.parse;
 
+import dev.tasuki.values.message.Text;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A key that stands beside the one that makes a step what it is: on which kinds, and what it means
@@ -157,44 +157,39 @@ public enum StepKey {
   }
 
   /** Why it does not stand beside this kind. */
-  public String complaint(StepKind kind) {
-    String where =
+  public Text complaint(StepKind kind) {
+    List<Text> where =
         kinds().stream()
             .filter(one -> one != StepKind.LOOP)
             .map(StepKind::word)
-            .map(name -> "\"" + name + "\"")
-            .collect(Collectors.joining(", "));
-    return "\"%s\" stands beside %s, not beside \"%s\"".formatted(word, where, kind.word());
+            .map(name -> Text.of("subject.quoted", name))
+            .toList();
+    return Text.of("misplaced.key", word, Text.join(", ", where), kind.word());
   }
 
   /** What to write instead, where that is known. */
-  public Optional<String> instead(StepKind kind) {
-    String hint =
+  public Optional<Text> instead(StepKind kind) {
+    Text hint =
         switch (this) {
           case WITHIN, MESSAGE ->
               kind == StepKind.ASK || kind == StepKind.FINISH
-                  ? "write it inside the mapping of \"%s\"".formatted(kind.word())
-                  : "";
+                  ? Text.of("misplaced.inside.hint", kind.word())
+                  : Text.EMPTY;
           case TIMEOUT ->
               switch (kind) {
-                case ASK -> "an \"ask\" has a \"within\" in its mapping";
-                case RUN -> "put the step into a group: \"steps:\" with a \"timeout\"";
-                default -> "";
+                case ASK -> Text.of("misplaced.within.hint");
+                case RUN -> Text.of("misplaced.timeout.hint");
+                default -> Text.EMPTY;
               };
-          case UNTIL, EVERY, STABLE, STATUS, GIVE_UP, RETRY_FROM ->
-              "to wait for something, read it with an \"action\" that has an \"until\"";
-          case GATE, GUARDS, LOCK, FINALLY ->
-              "put it on the changes, or on a group (\"steps:\") around them";
-          case UNDO -> "each action that changes something has an \"undo\" of its own";
-          case KEEP, EVIDENCE, PROBE, RISK -> "put it on the actions themselves";
-          case WITH ->
-              kind == StepKind.FINISH
-                  ? "write it inside the mapping of \"finish\", beside \"next\""
-                  : "";
-          case FOREACH -> "put this step into a list: \"steps:\" beside \"foreach\"";
-          case OTHERWISE -> "write \"choose:\" with a list of { when, steps }";
-          case ON_TIMEOUT -> "late is what has an \"until\", \"within\" or \"timeout\"";
-          case ID, TITLE, WHEN, ON_FAILURE, TARGET, MODE, WAIT -> "";
+          case UNTIL, EVERY, STABLE, STATUS, GIVE_UP, RETRY_FROM -> Text.of("misplaced.until.hint");
+          case GATE, GUARDS, LOCK, FINALLY -> Text.of("misplaced.cover.hint");
+          case UNDO -> Text.of("misplaced.undo.hint");
+          case KEEP, EVIDENCE, PROBE, RISK -> Text.of("misplaced.actions.hint");
+          case WITH -> kind == StepKind.FINISH ? Text.of("misplaced.finish.hint") : Text.EMPTY;
+          case FOREACH -> Text.of("misplaced.foreach.hint");
+          case OTHERWISE -> Text.of("misplaced.choose.hint");
+          case ON_TIMEOUT -> Text.of("misplaced.late.hint");
+          case ID, TITLE, WHEN, ON_FAILURE, TARGET, MODE, WAIT -> Text.EMPTY;
         };
     return Optional.of(hint).filter(text -> !text.isEmpty());
   }

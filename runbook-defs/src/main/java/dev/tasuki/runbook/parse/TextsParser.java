@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.parse;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode.Entry;
@@ -31,8 +32,11 @@ final class TextsParser {
         keys.put(entry.name(), entry.key());
       } else {
         problems.add(
-            MappingReader.wrongKind("\"" + entry.name() + "\"", entry.value(), "text")
-                .withHint("write the whole key in one line: replace.gate: …"));
+            MappingReader.wrongKind(
+                    Text.of("subject.quoted", entry.name()),
+                    entry.value(),
+                    Text.of("yaml.kind.text"))
+                .withHint(Text.of("texts.key.hint")));
       }
     }
     Scalar language = first.value() instanceof Scalar scalar ? scalar : first.key();
@@ -41,16 +45,16 @@ final class TextsParser {
       problems.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           first.value().place(),
-          "\"texts\" is %s, expected a language of two letters".formatted(first.value().kind()),
-          "write \"texts: ja\" for Japanese");
+          Text.of("texts.wrong-language", first.value().kind()),
+          Text.of("texts.wrong-language.hint"));
     }
     ParsedTexts parsed = new ParsedTexts(file, language, texts, keys, words);
     if (known && parsed.id().isEmpty()) {
       problems.error(
           RunbookError.NAME_INVALID,
           language.place(),
-          "the file's name does not say whose texts in \"%s\" these are".formatted(language.text()),
-          "name it ID.%s.yaml, after the runbook's id".formatted(language.text()));
+          Text.of("texts.wrong-file-name", language.text()),
+          Text.of("texts.wrong-file-name.hint", language.text()));
     }
     return parsed;
   }
@@ -61,7 +65,9 @@ final class TextsParser {
       if (row.value() instanceof Scalar text) {
         words.add(new ParsedTexts.Word(row.key(), text));
       } else {
-        problems.add(MappingReader.wrongKind("\"" + row.name() + "\"", row.value(), "text"));
+        problems.add(
+            MappingReader.wrongKind(
+                Text.of("subject.quoted", row.name()), row.value(), Text.of("yaml.kind.text")));
       }
     }
     return words;

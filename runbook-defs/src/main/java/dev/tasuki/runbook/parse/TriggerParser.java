@@ -6,6 +6,7 @@ import dev.tasuki.runbook.definition.Schedule;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.definition.TriggerStart;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.MappingReader;
@@ -31,7 +32,7 @@ final class TriggerParser {
     TriggerStart start = reader.word("start", Keywords.STARTS).orElse(TriggerStart.DIAGNOSE);
     boolean otherwise = reader.bool("otherwise").orElse(false);
     if (otherwise && schedule.isPresent()) {
-      file.misplaced(reader, "otherwise", "\"otherwise\" takes the alerts that start nothing else");
+      file.misplaced(reader, "otherwise", Text.of("trigger.otherwise.hint"));
     }
     reader.done();
     return new Trigger(
@@ -50,9 +51,9 @@ final class TriggerParser {
           Problem.error(
               RunbookError.VALUE_OUT_OF_BOUNDS,
               source.place(),
-              "the source \"%s\" is not known".formatted(source.text()));
+              Text.of("source.unknown", source.text()));
       file.problems.add(
-          NearestName.hint(source.text(), Keywords.SOURCES, "sources")
+          NearestName.hint(source.text(), Keywords.SOURCES, Text.of("known.sources"))
               .map(problem::withHint)
               .orElse(problem));
     }

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.parse;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.expression.TemplateText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Entry;
@@ -35,7 +36,7 @@ public final class ValueParser {
    * @param what the names are, such as {@code the output}
    */
   public static SortedMap<String, Expression> expressions(
-      FileContext file, List<Entry> entries, String what) {
+      FileContext file, List<Entry> entries, Text what) {
     SortedMap<String, Expression> expressions = new TreeMap<>();
     for (Entry entry : entries) {
       NameRules.checkName(entry.key(), what, file.problems);
@@ -43,29 +44,30 @@ public final class ValueParser {
         expressions.put(entry.name(), new Expression(scalar.text()));
       } else {
         file.problems.add(
-            MappingReader.wrongKind("\"" + entry.name() + "\"", entry.value(), "an expression")
-                .withHint(
-                    "an expression is text; where it begins with [ or {, quote it: \"[1, 2]\""));
+            MappingReader.wrongKind(
+                    Text.of("subject.quoted", entry.name()),
+                    entry.value(),
+                    Text.of("expected.expression"))
+                .withHint(Text.of("expression.quote.hint")));
       }
     }
     return expressions;
   }
 
   /** Groups of members, each with its at sign. */
-  public static List<String> groups(
-      FileContext file, MappingReader reader, String key, String what) {
+  public static List<String> groups(FileContext file, MappingReader reader, String key, Text what) {
     List<Scalar> groups = reader.texts(key);
     groups.forEach(group -> checkGroup(file, group, what));
     return groups.stream().map(Scalar::text).toList();
   }
 
-  public static void checkGroup(FileContext file, Scalar group, String what) {
+  public static void checkGroup(FileContext file, Scalar group, Text what) {
     if (!group.text().matches("@(?:[a-z0-9][-a-z0-9]*|duty:[a-z][-a-z0-9]*(?::backup)?)")) {
       file.problems.error(
           RunbookError.NAME_INVALID,
           group.place(),
-          "%s \"%s\" is no group".formatted(what, group.text()),
-          "write a group in quotes: \"@platform-sre\"");
+          Text.of("group.wrong-name", what, group.text()),
+          Text.of("group.wrong-name.hint"));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.testing.Expectations.Wanted;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepState;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
@@ -40,14 +41,17 @@ final class ExpectationsParser {
             wanted("verified", reader.bool("verified")),
             paths(
                 "ran",
-                "a change of the body",
+                Text.of("test.step.change"),
                 path -> path.changes() && path.role() == StepPath.Role.BODY),
-            paths("undone", "a step that has an undo", context::undone),
-            paths("finally", "a step of a finally", path -> path.role() == StepPath.Role.FINALLY),
+            paths("undone", Text.of("test.step.undo"), context::undone),
+            paths(
+                "finally",
+                Text.of("test.step.finally"),
+                path -> path.role() == StepPath.Role.FINALLY),
             wanted("message", reader.text("message")),
-            paths("asked", "a gate or form", context::asks),
-            paths("reads", "a read", undoing.negate().and(StepPath::reads)),
-            paths(failedRollbacks, "a step that has an undo", context::undone)
+            paths("asked", Text.of("test.step.gate"), context::asks),
+            paths("reads", Text.of("test.step.read"), undoing.negate().and(StepPath::reads)),
+            paths(failedRollbacks, Text.of("test.step.undo"), context::undone)
                 .orElseGet(() -> new Wanted<>(List.of(), reader.place())),
             outputs(),
             states(),
@@ -62,7 +66,7 @@ final class ExpectationsParser {
     return value.map(it -> new Wanted<>(it, reader.keyPlace(key)));
   }
 
-  private Optional<Wanted<List<String>>> paths(String key, String kind, Predicate<StepPath> fits) {
+  private Optional<Wanted<List<String>>> paths(String key, Text kind, Predicate<StepPath> fits) {
     if (reader.find(key).isEmpty()) {
       return Optional.empty();
     }
@@ -80,10 +84,10 @@ final class ExpectationsParser {
       if (!context.runbook.definition().outputs().containsKey(entry.name())) {
         context.unknown(
             entry.key().place(),
-            "the runbook %s has no output \"%s\"".formatted(context.id(), entry.name()),
+            Text.of("test.output-unknown", context.id(), entry.name()),
             entry.name(),
             context.runbook.definition().outputs().keySet(),
-            "outputs");
+            Text.of("known.outputs"));
       }
       outputs.put(entry.name(), new Wanted<>(entry.value(), entry.key().place()));
     }
@@ -93,13 +97,13 @@ final class ExpectationsParser {
   private SortedMap<String, Wanted<YamlNode>> inputs() {
     SortedMap<String, Wanted<YamlNode>> inputs = new TreeMap<>();
     for (Entry entry : reader.entries("inputs")) {
-      context.step(entry.key(), "an action", path -> !path.action().isEmpty());
+      context.step(entry.key(), Text.of("test.step.action"), path -> !path.action().isEmpty());
       if (entry.value() instanceof YamlNode.Mapping) {
         inputs.put(entry.name(), new Wanted<>(entry.value(), entry.key().place()));
       } else {
         context.problems.add(
             MappingReader.wrongKind(
-                "\"" + entry.name() + "\"", entry.value(), "a mapping (name: value)"));
+                Text.of("subject.quoted", entry.name()), entry.value(), Text.of("expected.names")));
       }
     }
     return inputs;
@@ -109,15 +113,14 @@ final class ExpectationsParser {
     List<String> words = Arrays.stream(StepState.values()).map(StepState::word).toList();
     SortedMap<String, Wanted<String>> states = new TreeMap<>();
     for (Entry entry : reader.entries("states")) {
-      context.step(entry.key(), "a step", _ -> true);
+      context.step(entry.key(), Text.of("subject.a.step"), _ -> true);
       String word = entry.value() instanceof Scalar scalar ? scalar.text() : "";
       if (!words.contains(word)) {
         context.problems.add(
             Problem.error(
                 RunbookError.VALUE_OUT_OF_BOUNDS,
                 entry.value().place(),
-                "the state of \"%s\" is \"%s\", expected one of: %s"
-                    .formatted(entry.name(), word, String.join(", ", words))));
+                Text.of("test.state-unknown", entry.name(), word, String.join(", ", words))));
       }
       states.put(entry.name(), new Wanted<>(word, entry.key().place()));
     }

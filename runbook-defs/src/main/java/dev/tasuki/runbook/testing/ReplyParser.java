@@ -10,6 +10,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.pinned.ActionFacts;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.yaml.MappingReader;
@@ -82,11 +83,10 @@ final class ReplyParser {
     }
     context.unknown(
         key.place(),
-        "the runbook %s has no step, action or guard \"%s\" that could be answered"
-            .formatted(context.id(), key.text()),
+        Text.of("test.nothing-to-answer", context.id(), key.text()),
         key.text(),
         known,
-        "names here");
+        Text.of("known.names-here"));
   }
 
   /** The outputs of all steps that may get the answer. */
@@ -169,8 +169,8 @@ final class ReplyParser {
           Problem.error(
                   RunbookError.VALUE_OUT_OF_BOUNDS,
                   entry.value().place(),
-                  "the list of answers of \"%s\" is empty".formatted(entry.name()))
-              .withHint("write one answer for each try; the last one repeats"));
+                  Text.of("test.answers.empty", entry.name()))
+              .withHint(Text.of("test.answers.empty.hint")));
     }
     List<Reply> replies = new ArrayList<>();
     for (YamlNode node : nodes) {
@@ -180,7 +180,7 @@ final class ReplyParser {
   }
 
   private Optional<Reply> guard(YamlNode node) {
-    return MappingReader.of(node, "the answer of a guard", context.problems)
+    return MappingReader.of(node, Text.of("subject.answer.guard"), context.problems)
         .flatMap(
             reader -> {
               reader.require("holds");
@@ -193,10 +193,11 @@ final class ReplyParser {
   private Optional<Reply> reply(String key, YamlNode node, List<ActionFacts> types) {
     if (node instanceof Mapping map) {
       if (map.entry("error").isPresent() && (!isField("error", types) || isError(map))) {
-        return MappingReader.of(node, "the error of " + key, context.problems).flatMap(this::error);
+        return MappingReader.of(node, Text.of("subject.error", key), context.problems)
+            .flatMap(this::error);
       }
       if (map.entry("crash").isPresent() && !isField("crash", types)) {
-        return MappingReader.of(node, "the crash of " + key, context.problems)
+        return MappingReader.of(node, Text.of("subject.crash", key), context.problems)
             .flatMap(reader -> crash(key, reader, types));
       }
     }
@@ -250,8 +251,7 @@ final class ReplyParser {
   private Optional<Object> fitting(String key, YamlNode node, List<ActionFacts> types) {
     if (!(node instanceof Mapping)) {
       context.problems.add(
-          MappingReader.wrongKind(
-              "the answer of " + key, node, "its output, { error: … } or { crash: … }"));
+          MappingReader.wrongKind(Text.of("subject.answer", key), node, Text.of("expected.reply")));
       return Optional.empty();
     }
     record Read(YamlNode written, Object answer, List<Flaw> flaws) {}
@@ -278,7 +278,7 @@ final class ReplyParser {
           Problem.error(
               RunbookError.TEST_ANSWER_UNFIT,
               FlawLocator.of(best.written(), flaw.path()),
-              "the answer of %s: %s".formatted(key, flaw.message()));
+              Text.of("test.answer-wrong", key, flaw.message()));
       context.problems.add(flaw.hint().map(problem::withHint).orElse(problem));
     }
     return best.flaws().isEmpty() ? Optional.of(best.answer()) : Optional.empty();

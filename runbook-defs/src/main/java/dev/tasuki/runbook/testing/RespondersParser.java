@@ -7,6 +7,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.AskedApprovers;
 import dev.tasuki.runbook.parameter.ParameterReading;
 import dev.tasuki.runbook.testing.PersonAct.Deed;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.TypedJson;
@@ -36,7 +37,7 @@ final class RespondersParser {
   List<PersonAct> people(List<YamlNode> nodes) {
     List<PersonAct> people = new ArrayList<>();
     for (YamlNode node : nodes) {
-      MappingReader.of(node, "the entry of a responder", context.problems)
+      MappingReader.of(node, Text.of("subject.person"), context.problems)
           .flatMap(this::act)
           .ifPresent(people::add);
     }
@@ -46,7 +47,7 @@ final class RespondersParser {
   private Optional<PersonAct> act(MappingReader reader) {
     Optional<Scalar> at = reader.requireScalar("at");
     Optional<StepPath> step =
-        at.flatMap(path -> context.step(path, "a step that asks or may be held", _ -> true));
+        at.flatMap(path -> context.step(path, Text.of("test.step.asks"), _ -> true));
     Duration after = reader.duration("after").orElse(Duration.ZERO);
     Optional<Deed> deed = deed(reader, step);
     boolean silent = deed.filter(Deed.Silence.class::isInstance).isPresent();
@@ -66,9 +67,13 @@ final class RespondersParser {
           Problem.error(
                   written.isEmpty() ? RunbookError.KEY_MISSING : RunbookError.KEY_MISPLACED,
                   written.isEmpty() ? reader.place() : reader.keyPlace(written.get(1)),
-                  "a person does one thing at a time; this entry has "
-                      + (written.isEmpty() ? "none" : String.join(" and ", written)))
-              .withHint("write one of: " + String.join(", ", DEEDS)));
+                  Text.of(
+                      "test.one-response-each",
+                      written.stream()
+                          .map(Text::literal)
+                          .reduce((one, other) -> Text.of("word.both", one, other))
+                          .orElseGet(() -> Text.of("word.none"))))
+              .withHint(Text.of("write.one-of", String.join(", ", DEEDS))));
       skipDetails(reader);
       return Optional.empty();
     }
@@ -94,7 +99,7 @@ final class RespondersParser {
 
   private Optional<Deed> decision(MappingReader reader, Optional<StepPath> step) {
     step.filter(found -> found.step().flatMap(Step::gate).isEmpty())
-        .ifPresent(found -> misplaced(reader, "approve", found, "has no gate"));
+        .ifPresent(found -> misplaced(reader, "approve", found, Text.of("test.cannot.gate")));
     return reader
         .bool("approve")
         .map(
@@ -111,7 +116,7 @@ final class RespondersParser {
         entries.forEach(entry -> field(ask, entry));
       } else if (step.get().step().filter(AskedApprovers::isTask).isEmpty()
           && !step.get().action().equals(DoTask.NAME)) {
-        misplaced(reader, "answer", step.get(), "is no form");
+        misplaced(reader, "answer", step.get(), Text.of("test.cannot.form"));
       }
     }
     return Optional.of(new Deed.Fill(answer(step, entries)));
@@ -125,10 +130,10 @@ final class RespondersParser {
     if (field.isEmpty()) {
       context.unknown(
           entry.key().place(),
-          "the form \"%s\" has no field \"%s\"".formatted(ask.name(), entry.name()),
+          Text.of("test.field-unknown", ask.name(), entry.name()),
           entry.name(),
           ask.fields().stream().map(one -> one.parameter().name()).toList(),
-          "fields");
+          Text.of("known.fields"));
     } else if (!(entry.value() instanceof Nothing)
         && ParameterReading.of(field.get().parameter(), value(field.get(), entry.value()))
             instanceof ParameterReading.Bad bad) {
@@ -136,19 +141,17 @@ final class RespondersParser {
           Problem.error(
               RunbookError.VALUE_WRONG_KIND,
               entry.value().place(),
-              "the field \"%s\" is %s, expected %s"
-                  .formatted(entry.name(), entry.value().kind(), bad.expected())));
+              Text.of("test.field-wrong", entry.name(), entry.value().kind(), bad.expected())));
     }
   }
 
-  private void misplaced(MappingReader reader, String key, StepPath step, String why) {
+  private void misplaced(MappingReader reader, String key, StepPath step, Text why) {
     context.problems.add(
         Problem.error(
                 RunbookError.KEY_MISPLACED,
                 reader.keyPlace(key),
-                "the step \"%s\" %s, so that nobody can \"%s\" there"
-                    .formatted(step.example(), why, key))
-            .withHint("a held step is moved on by \"choose\""));
+                Text.of("test.response-impossible", step.example(), why, key))
+            .withHint(Text.of("test.response-impossible.hint")));
   }
 
   private Optional<Deed> choice(MappingReader reader) {
@@ -182,8 +185,7 @@ final class RespondersParser {
           Problem.error(
               RunbookError.KEY_MISPLACED,
               reader.keyPlace(key),
-              "\"%s\" goes with \"choose: %s\", not with \"choose: %s\""
-                  .formatted(key, fits, way)));
+              Text.of("test.wrong-choice", key, fits, way)));
     }
   }
 

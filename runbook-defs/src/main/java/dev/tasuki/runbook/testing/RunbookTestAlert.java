@@ -4,6 +4,7 @@ import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.trigger.AlertFields;
 import dev.tasuki.runbook.trigger.AlertPlace;
 import dev.tasuki.runbook.trigger.AlertSeverity;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Entry;
@@ -66,7 +67,11 @@ public record RunbookTestAlert(
       } else if (!(entry.value() instanceof YamlNode.Nothing)) {
         reader
             .problems()
-            .add(MappingReader.wrongKind("\"" + entry.name() + "\"", entry.value(), "text"));
+            .add(
+                MappingReader.wrongKind(
+                    Text.of("subject.quoted", entry.name()),
+                    entry.value(),
+                    Text.of("yaml.kind.text")));
       }
     }
     return texts;

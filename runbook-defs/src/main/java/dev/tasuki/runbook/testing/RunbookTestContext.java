@@ -3,6 +3,7 @@ package dev.tasuki.runbook.testing;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.outline.AskedApprovers;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -53,15 +54,15 @@ final class RunbookTestContext {
    *
    * @param kind what it has to be, for the message, such as {@code "a change"}
    */
-  Optional<StepPath> step(Scalar written, String kind, Predicate<StepPath> fits) {
+  Optional<StepPath> step(Scalar written, Text kind, Predicate<StepPath> fits) {
     Optional<StepPath> found = paths.find(written.text());
     if (found.isEmpty()) {
       unknown(
           written.place(),
-          "the runbook %s has no step \"%s\"".formatted(id(), written.text()),
+          Text.of("test.step-unknown", id(), written.text()),
           written.text(),
           paths.all().stream().filter(fits).map(StepPath::example).toList(),
-          "steps here");
+          Text.of("known.steps-here"));
       return Optional.empty();
     }
     if (!fits.test(found.get())) {
@@ -69,13 +70,13 @@ final class RunbookTestContext {
           Problem.error(
               RunbookError.VALUE_OUT_OF_BOUNDS,
               written.place(),
-              "the step \"%s\" is not %s".formatted(written.text(), kind)));
+              Text.of("test.wrong-step-kind", written.text(), kind)));
       return Optional.empty();
     }
     return found;
   }
 
-  void unknown(Place place, String message, String written, Collection<String> known, String what) {
+  void unknown(Place place, Text message, String written, Collection<String> known, Text what) {
     Problem problem = Problem.error(RunbookError.TEST_NAME_UNKNOWN, place, message);
     problems.add(NearestName.hint(written, known, what).map(problem::withHint).orElse(problem));
   }

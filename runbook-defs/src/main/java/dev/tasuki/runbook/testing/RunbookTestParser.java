@@ -7,6 +7,7 @@ import dev.tasuki.runbook.parameter.ParameterReading;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runs.signed.Occasion;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -53,7 +54,7 @@ public final class RunbookTestParser {
   public static Optional<RunbookTest> parse(
       SourceText source, TestedRunbooks runbooks, Problems problems) {
     return YamlReader.read(source, problems)
-        .flatMap(root -> MappingReader.of(root, "the test", problems))
+        .flatMap(root -> MappingReader.of(root, Text.of("subject.test"), problems))
         .flatMap(top -> parse(top, runbooks, problems));
   }
 
@@ -69,10 +70,9 @@ public final class RunbookTestParser {
           Problem.error(
               RunbookError.RUNBOOK_UNKNOWN,
               id.get().place(),
-              "there is no runbook \"%s\" without errors to test; \"tasuki check\" tells the errors"
-                  .formatted(id.get().text()));
+              Text.of("test.runbook-unknown", id.get().text()));
       problems.add(
-          NearestName.hint(id.get().text(), runbooks.ids(), "runbooks")
+          NearestName.hint(id.get().text(), runbooks.ids(), Text.of("known.runbooks"))
               .map(problem::withHint)
               .orElse(problem));
       return Optional.empty();
@@ -95,7 +95,7 @@ public final class RunbookTestParser {
     top.require("cases");
     List<RunbookTestCase> cases = new ArrayList<>();
     for (YamlNode node : top.list("cases")) {
-      MappingReader.of(node, "the case", context.problems)
+      MappingReader.of(node, Text.of("subject.case"), context.problems)
           .flatMap(reader -> testCase(reader, given))
           .ifPresent(cases::add);
     }
@@ -141,10 +141,8 @@ public final class RunbookTestParser {
     if (first != null) {
       context.problems.add(
           Problem.error(
-                  RunbookError.NAME_REPEATED,
-                  name.place(),
-                  "there are two cases \"%s\"".formatted(name.text()))
-              .withHint("the other one stands in line " + first.line()));
+                  RunbookError.NAME_REPEATED, name.place(), Text.of("test.case-twice", name.text()))
+              .withHint(Text.of("test.case-twice.hint", first.line())));
     }
   }
 
@@ -168,7 +166,7 @@ public final class RunbookTestParser {
       Place place = node.map(YamlNode::place).orElse(ofCase);
       Problem problem = Problem.error(RunbookError.PARAMETER_INVALID, place, complaint.message());
       // What `given` has wrong is wrong in every case, and told once.
-      if (told.add(place + complaint.message())) {
+      if (told.add(place + complaint.message().english())) {
         context.problems.add(complaint.hint().map(problem::withHint).orElse(problem));
       }
     }

@@ -4,6 +4,7 @@ import dev.tasuki.catalogue.TargetKind;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.record.Mode;
 import dev.tasuki.record.Target;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.type.MomentText;
 import dev.tasuki.values.yaml.MappingReader;
@@ -63,8 +64,11 @@ final class SettingParser {
                     Problem.error(
                         RunbookError.VALUE_OUT_OF_BOUNDS,
                         scalar.place(),
-                        "the runbook %s works on a target of kind \"%s\", not \"%s\""
-                            .formatted(context.id(), expected.word(), scalar.text()))));
+                        Text.of(
+                            "test.wrong-target-kind",
+                            context.id(),
+                            expected.word(),
+                            scalar.text()))));
     Target preset = defaultTarget();
     Target target =
         new Target(
@@ -105,7 +109,7 @@ final class SettingParser {
           Problem.error(
                   RunbookError.VALUE_WRONG_KIND,
                   scalar.place(),
-                  "\"now\" is \"%s\", which is no point in time".formatted(scalar.text()))
+                  Text.of("test.wrong-now", scalar.text()))
               .withHint(MomentText.mend(scalar.text())));
     }
     return moment;

@@ -11,11 +11,13 @@ import com.cronutils.model.field.expression.FieldExpression;
 import com.cronutils.model.field.expression.On;
 import com.cronutils.parser.CronParser;
 import com.google.common.collect.Lists;
+import dev.tasuki.values.message.Text;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values that each field of a cron line takes, in order.
@@ -50,7 +52,7 @@ public record CronFields(
 
   private static Cron parse(String line) {
     if (line.contains("|")) {
-      throw new IllegalArgumentException("it joins several lines; write one trigger for each");
+      throw new UnreadableLine(Text.of("schedule.joined"), null);
     }
     try {
       // The library takes SUN for 7, so that no range could begin with it.
@@ -59,7 +61,7 @@ public record CronFields(
           .validate();
     } catch (IndexOutOfBoundsException e) {
       // For a range that lacks a part, such as 1-3/.
-      throw new IllegalArgumentException("it cannot be read", e);
+      throw new UnreadableLine(Text.of("schedule.unreadable"), e);
     }
   }
 
@@ -107,5 +109,21 @@ public record CronFields(
 
   private static List<Integer> range(int from, int to) {
     return IntStream.rangeClosed(from, to).boxed().toList();
+  }
+
+  /** A mistake for which the library has no message. */
+  public static final class UnreadableLine extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Text why;
+
+    private UnreadableLine(Text why, @Nullable Throwable cause) {
+      super(why.english(), cause);
+      this.why = why;
+    }
+
+    public Text why() {
+      return why;
+    }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.testing.JapaneseProblems;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.problem.ProblemRenderer;
 import dev.tasuki.values.problem.Problems;
@@ -97,6 +98,7 @@ final class FixturesTest {
     FilesChecker.Checked checked = FilesChecker.check(List.of(sources), StandardCatalogue.get());
     assertThat(ProblemRenderer.text(checked.problems(), new SourceTexts(sources)))
         .isEqualTo(Files.readString(folder.resolve("expected.txt")));
+    JapaneseProblems.assertTranslated(checked.problems());
   }
 
   static Stream<Path> japanese() throws IOException, URISyntaxException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.values.problem.Problem;
-import dev.tasuki.values.problem.ProblemText;
 import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.IOException;
@@ -56,7 +55,7 @@ final class ReplacedFilesTest {
         .startsWith("this file replaces the shipped guard \"nodes-mostly-ready\", which changes")
         .contains("node-replace")
         .doesNotContain("db-failover");
-    assertThat(ProblemText.in(message, Locale.JAPANESE))
+    assertThat(check("guard: nodes-mostly-ready" + STEPS).getFirst().text().in(Locale.JAPANESE))
         .contains("同梱のガード「nodes-mostly-ready」", "node-replace");
   }
 

@@ -9,7 +9,7 @@ import dev.tasuki.catalogue.ContractSchema;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.values.message.Sentences;
-import dev.tasuki.values.problem.ProblemText;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -35,7 +35,7 @@ class JapaneseOfRunsTest {
   private static final Path ENGLISH_ONLY = Path.of("src/test/resources/english-only.txt");
   private static final Path JOINED = Path.of("src/test/resources/joined-sentences.txt");
 
-  /** {@link ProblemTextTest} has the modules that read files. */
+  /** The modules that read files need no scan: a problem takes only a {@link Text}. */
   private static final List<String> SPEAKERS =
       List.of(
           "runs",
@@ -103,8 +103,14 @@ class JapaneseOfRunsTest {
 
   @Test
   void aMissingInputIsDescribedInJapanese() {
-    String missing = "the action \"kubernetes.cordon\" needs the input \"node\": Name of the node.";
-    assertThat(ProblemText.in(missing, Locale.JAPANESE))
+    Text missing =
+        Text.of(
+            "action.input-missing-described",
+            "kubernetes.cordon",
+            "node",
+            Text.unkeyed("Name of the node."));
+
+    assertThat(missing.in(Locale.JAPANESE))
         .isEqualTo("アクション「kubernetes.cordon」には入力「node」が必要です（ノード名）");
   }
 
@@ -126,8 +132,6 @@ class JapaneseOfRunsTest {
       sources.addAll(files(root, ".java"));
     }
     sources.removeIf(file -> PLAYS_OTHERS.matcher(file.toString()).find());
-    // It reads files, so ProblemTextTest has it.
-    sources.removeIf(file -> file.endsWith("DrillFile.java"));
     // It quotes earlier releases, and says nothing itself.
     sources.removeIf(file -> file.endsWith("EarlierViews.java"));
     List<String> said = SaidTexts.in(sources, "(Illegal|Unchecked).*").stream().distinct().toList();

@@ -1,12 +1,14 @@
 package dev.tasuki.runbook.parameter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.runbook.check.RunbookChecker;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.parameter.ParameterValues.Checked;
 import dev.tasuki.runbook.parameter.ParameterValues.Complaint;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.SourceText;
 import java.time.Duration;
 import java.util.List;
@@ -116,19 +118,23 @@ final class ParameterValuesTest {
     TreeMap<String, Object> given = new TreeMap<>(Map.of("node", "n1"));
     given.put(name, value);
     assertThat(ParameterValues.check(RUNBOOK, given).complaints())
-        .extracting(Complaint::message)
+        .extracting(complaint -> complaint.message().english())
         .containsExactly(message);
   }
 
   @Test
   void missingAndUnknownParametersAreNamedWithWhatToDo() {
     assertThat(ParameterValues.check(RUNBOOK, Map.of("nod", "n1")).complaints())
+        .extracting(
+            Complaint::parameter,
+            one -> one.message().english(),
+            one -> one.hint().map(Text::english))
         .containsExactly(
-            new Complaint(
+            tuple(
                 "node",
                 "parameter node is missing; it is a name: Which node",
                 Optional.of("give node=VALUE")),
-            new Complaint(
+            tuple(
                 "nod",
                 "runbook sample has no parameter \"nod\"",
                 Optional.of("did you mean \"node\"?")));

@@ -11,6 +11,7 @@ import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.Expectations.Wanted;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.testing.JapaneseProblems;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
 import dev.tasuki.values.problem.Problems;
@@ -38,6 +39,7 @@ final class RunbookTestParserTest {
   private static String problems(SourceText source) {
     Problems problems = new Problems();
     var _ = RunbookTestParser.parse(source, RUNBOOKS, problems);
+    JapaneseProblems.assertTranslated(problems.sorted());
     return ProblemRenderer.text(problems.sorted(), (_, number) -> source.line(number));
   }
 

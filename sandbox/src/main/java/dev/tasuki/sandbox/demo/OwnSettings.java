@@ -7,6 +7,7 @@ import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.scenario.ScenarioFiles;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.MappingReader;
@@ -77,7 +78,9 @@ final class OwnSettings {
     ObjectNode all =
         (ObjectNode)
             text.flatMap(it -> YamlReader.read(it, problems))
-                .filter(root -> MappingReader.of(root, "tasuki.yml", problems).isPresent())
+                .filter(
+                    root ->
+                        MappingReader.of(root, Text.literal("tasuki.yml"), problems).isPresent())
                 .filter(
                     _ ->
                         problems.sorted().stream()

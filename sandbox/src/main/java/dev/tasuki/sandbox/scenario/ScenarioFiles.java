@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.io.Resources;
 import dev.tasuki.runbook.testing.RunbookTestAlert;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ProblemRenderer;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
@@ -110,7 +111,8 @@ public final class ScenarioFiles {
     return parse(
         "alert",
         written.toPrettyString(),
-        (node, problems) -> MappingReader.of(node, "alert", problems).map(RunbookTestAlert::read));
+        (node, problems) ->
+            MappingReader.of(node, Text.literal("alert"), problems).map(RunbookTestAlert::read));
   }
 
   private static <T> T parse(

@@ -81,9 +81,7 @@ public final class RunbookTestSuite {
     for (Path file : files) {
       Problems problems = new Problems();
       Optional<SourceText> source = SourceText.read(file, problems);
-      sources.add(
-          source.orElseThrow(
-              () -> unreadable(Text.unkeyed(problems.sorted().getFirst().message()))));
+      sources.add(source.orElseThrow(() -> unreadable(problems.sorted().getFirst().text())));
     }
     return sources;
   }

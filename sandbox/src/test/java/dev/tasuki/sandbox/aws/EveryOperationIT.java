@@ -137,7 +137,7 @@ final class EveryOperationIT {
               new TreeMap<>(Map.of("service", service.name(), "operation", operation.name())));
       // The type lacks what is secret.
       assertThat(AnswerCompletion.complete(facts, answer.fields()).flaws())
-          .filteredOn(flaw -> !flaw.message().contains("has no field"))
+          .filteredOn(flaw -> !flaw.message().english().contains("has no field"))
           .isEmpty();
     }
   }

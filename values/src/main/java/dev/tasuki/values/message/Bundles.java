@@ -1,5 +1,6 @@
 package dev.tasuki.values.message;
 
+import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -8,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,6 +22,26 @@ import java.util.stream.Stream;
  */
 final class Bundles {
   static final String FOLDER = "/dev/tasuki/texts/message/";
+
+  static final String PROBLEM_FOLDER = "/dev/tasuki/texts/problem/";
+
+  /** What is wrong with a file. */
+  private static final List<String> PROBLEMS =
+      List.of(
+          "accounts",
+          "callers",
+          "customise",
+          "error-parts",
+          "errors",
+          "files",
+          "incidents",
+          "integrations",
+          "journal",
+          "parts",
+          "rules",
+          "settings",
+          "steps",
+          "temporal");
 
   /** Whole sentences, which {@link Sentences} matches too. */
   static final List<String> MATCHED =
@@ -78,6 +100,9 @@ final class Bundles {
   private static final Pattern BEGINS_WIDE = Pattern.compile("^" + WIDE);
   private static final Pattern ENDS_WIDE = Pattern.compile(WIDE + "$");
 
+  private static final Language ENGLISH = new Language("_en.properties");
+  private static final Language JAPANESE = new Language("_ja.properties");
+
   private Bundles() {}
 
   static boolean isJapanese(Locale language) {
@@ -86,7 +111,11 @@ final class Bundles {
 
   /** Empty if there is no such key, or its sentence needs more arguments. */
   static Optional<String> fill(String key, List<String> arguments, Locale language) {
-    return Optional.ofNullable((isJapanese(language) ? Japanese.ALL : English.ALL).getProperty(key))
+    Optional<String> found = (isJapanese(language) ? JAPANESE : ENGLISH).sentence(key);
+    if (found.isEmpty() || found.get().indexOf('{') < 0) {
+      return found;
+    }
+    return found
         .filter(
             sentence ->
                 HOLE.matcher(sentence)
@@ -119,20 +148,31 @@ final class Bundles {
     return properties;
   }
 
-  private static Properties readAll(String ending) {
+  private static Properties readAll(String folder, Stream<String> names, String ending) {
     Properties all = new Properties();
-    Stream.of(MATCHED, MATCHED_PARTS, KEYED)
-        .flatMap(List::stream)
-        .forEach(name -> all.putAll(read(Bundles.class, FOLDER + name + ending)));
+    names.forEach(name -> all.putAll(read(Bundles.class, folder + name + ending)));
     return all;
   }
 
-  /** Each language is read when it is first needed. */
-  private static final class English {
-    static final Properties ALL = readAll("_en.properties");
-  }
+  /** Each folder is read when it is first needed, so checking a file waits for no texts of runs. */
+  private static final class Language {
+    private final Supplier<Properties> problems;
+    private final Supplier<Properties> messages;
 
-  private static final class Japanese {
-    static final Properties ALL = readAll("_ja.properties");
+    Language(String ending) {
+      problems = Suppliers.memoize(() -> readAll(PROBLEM_FOLDER, PROBLEMS.stream(), ending));
+      messages =
+          Suppliers.memoize(
+              () ->
+                  readAll(
+                      FOLDER,
+                      Stream.of(MATCHED, MATCHED_PARTS, KEYED).flatMap(List::stream),
+                      ending));
+    }
+
+    Optional<String> sentence(String key) {
+      String sentence = problems.get().getProperty(key);
+      return Optional.ofNullable(sentence == null ? messages.get().getProperty(key) : sentence);
+    }
   }
 }

@@ -7,8 +7,9 @@ import java.util.stream.Stream;
  * Translates finished English by matching it against known sentences. One that is not known stays
  * as it is.
  *
- * <p>Frozen: it serves old histories, the checker's messages and exceptions that have no key yet.
- * It can mistake data for words, so never give it an author's text. New texts are a {@link Text}.
+ * <p>Frozen: it serves old histories, the English of action contracts, and exceptions that have no
+ * key yet. It can mistake data for words, so never give it an author's text. New texts are a {@link
+ * Text}.
  */
 public final class Sentences {
   private Sentences() {}

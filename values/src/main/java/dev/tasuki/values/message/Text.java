@@ -107,6 +107,13 @@ public final class Text {
     return join(separator, parts);
   }
 
+  /** One sentence after the other: with semicolons in English, with full stops in Japanese. */
+  public static Text sentences(List<Text> sentences) {
+    return sentences.size() <= 1
+        ? join("", sentences)
+        : new Text(form(TextForm.SENTENCES, sentences), String.join("; ", inEnglish(sentences)));
+  }
+
   /** The text of a stored English field. An older build stored none, which gives an unkeyed one. */
   public static Text beside(String english, @Nullable Text stored) {
     return stored == null || stored.isUnkeyed() ? unkeyed(english) : new Text(stored.form, english);
@@ -125,6 +132,11 @@ public final class Text {
   /** The English of each. */
   public static List<String> inEnglish(List<Text> texts) {
     return texts.stream().map(Text::english).toList();
+  }
+
+  /** This sentence, and then another; see {@link #sentences}. */
+  public Text then(Text next) {
+    return sentences(List.of(this, next));
   }
 
   /** In English, as it was when the text was made. */

@@ -17,6 +17,9 @@ final class TextForm {
   /** A separator follows, and then the parts. */
   static final String JOINED = "+";
 
+  /** Whole sentences follow. */
+  static final String SENTENCES = ";";
+
   /** An instant follows. */
   static final String TIME = "@";
 
@@ -43,11 +46,19 @@ final class TextForm {
     return switch (key) {
       case UNKEYED -> first.map(english -> Sentences.part(english, language)).map(times);
       case JOINED -> first.map(by -> String.join(by, arguments.subList(1, arguments.size())));
+      case SENTENCES -> arguments.stream().reduce((said, next) -> ended(said, language) + next);
       case TIME -> first.map(times);
       case TRANSLATED ->
           Bundles.isJapanese(language) ? arguments.stream().skip(1).findFirst() : first;
       default -> Bundles.fill(key, arguments, language);
     };
+  }
+
+  private static String ended(String sentence, Locale language) {
+    if (!Bundles.isJapanese(language)) {
+      return sentence + "; ";
+    }
+    return sentence.endsWith("。") || sentence.endsWith("？") ? sentence : sentence + "。";
   }
 
   static Optional<String> english(Object form) {

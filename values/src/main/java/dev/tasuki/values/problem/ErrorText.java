@@ -2,7 +2,10 @@ package dev.tasuki.values.problem;
 
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.KnownSentences;
 import dev.tasuki.values.message.Sentences;
+import java.util.List;
 import java.util.Locale;
 import java.util.MissingResourceException;
 import java.util.Optional;
@@ -17,6 +20,13 @@ public final class ErrorText {
 
   private ErrorText() {}
 
+  /** The text of an exception; one that has only English is matched. */
+  public static String of(RunbookException failure, Locale language) {
+    return failure.text().isUnkeyed()
+        ? of(failure.error(), failure.text().english(), language)
+        : failure.text().in(language);
+  }
+
   /** The message, in Japanese for {@code ja} with the meaning of its code. */
   public static String of(RunbookError error, String message, Locale language) {
     if (!language.getLanguage().equals("ja")) {
@@ -26,7 +36,7 @@ public final class ErrorText {
       return Sentences.in(message, language);
     }
     if (isAboutWhatIsWritten(error) && !message.contains(". ")) {
-      Optional<String> known = ProblemText.japanese(message);
+      Optional<String> known = Matched.SENTENCES.japanese(message);
       if (known.isPresent()) {
         return known.get();
       }
@@ -55,4 +65,22 @@ public final class ErrorText {
 
   private static final ResourceBundle.Control NO_FALLBACK =
       ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
+
+  /**
+   * The sentences of problems that histories and the API hold as English. Read when first needed.
+   */
+  private static final class Matched {
+    private static final String TEXTS = "/dev/tasuki/texts/";
+    static final KnownSentences SENTENCES =
+        KnownSentences.of(
+            ErrorText.class,
+            List.of(TEXTS + "problem/errors"),
+            List.of(
+                TEXTS + "problem/error-parts",
+                TEXTS + "message/catalogue",
+                TEXTS + "message/operations"),
+            KnownSentences.Semicolons.END_SENTENCES);
+
+    private Matched() {}
+  }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.values.problem;
 
+import dev.tasuki.values.message.Text;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
@@ -32,16 +33,21 @@ public final class NearestName {
   /**
    * What to do next: the nearest name, or all of them if they are few.
    *
-   * @param what such as {@code "key"}, for {@code "known keys: a, b"}
+   * @param what one of the texts {@code known.*}, such as the "keys" of {@code known keys: a, b}
    */
-  public static Optional<String> hint(String written, Collection<String> known, String what) {
+  public static Optional<Text> hint(String written, Collection<String> known, Text what) {
     return of(written, known)
-        .map(name -> "did you mean \"" + name + "\"?")
+        .map(NearestName::proposal)
         .or(
             () ->
                 known.isEmpty() || known.size() > 30
                     ? Optional.empty()
-                    : Optional.of("known " + what + ": " + String.join(", ", known)));
+                    : Optional.of(Text.of("name.known", what, String.join(", ", known))));
+  }
+
+  /** Asks whether this name was meant. */
+  public static Text proposal(String name) {
+    return Text.of("name.nearest", name);
   }
 
   /** Levenshtein's distance in which two neighbours that changed places count once. */

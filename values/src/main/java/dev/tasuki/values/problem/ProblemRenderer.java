@@ -53,12 +53,12 @@ public final class ProblemRenderer {
         .append('[')
         .append(problem.code().id())
         .append("]: ")
-        .append(printable(ProblemText.in(problem.message(), words.language())))
+        .append(printable(problem.text().in(words.language())))
         .append('\n');
     lines.line(place.file(), place.line()).ifPresent(line -> appendLine(text, place, line));
     problem
-        .hint()
-        .map(hint -> printable(ProblemText.in(hint, words.language())))
+        .hintText()
+        .map(hint -> printable(hint.in(words.language())))
         .ifPresent(hint -> text.append("  ").append(words.text("hint", hint)).append('\n'));
   }
 

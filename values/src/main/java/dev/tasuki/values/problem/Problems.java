@@ -1,6 +1,7 @@
 package dev.tasuki.values.problem;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,11 +19,11 @@ public final class Problems {
     collected.add(problem);
   }
 
-  public void error(RunbookError code, Place place, String message) {
+  public void error(RunbookError code, Place place, Text message) {
     add(Problem.error(code, place, message));
   }
 
-  public void error(RunbookError code, Place place, String message, String hint) {
+  public void error(RunbookError code, Place place, Text message, Text hint) {
     add(Problem.error(code, place, message).withHint(hint));
   }
 

@@ -1,5 +1,6 @@
 package dev.tasuki.values.type;
 
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
@@ -61,11 +62,10 @@ public final class DurationText {
   }
 
   /** What is wrong with text that is no duration, and what to write instead. */
-  public static String complaint(String what, String text) {
+  public static Text complaint(String what, String text) {
     if (text.matches("\\d{1,9}")) {
-      return "%s \"%s\" has no unit; write \"%ss\"".formatted(what, text, text);
+      return Text.of("duration.no-unit", what, text, text + "s");
     }
-    return "%s \"%s\" is no duration; write one such as \"90s\", \"15m\" or \"1h30m\""
-        .formatted(what, text);
+    return Text.of("duration.invalid", what, text);
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.values.type;
 
+import dev.tasuki.values.message.Text;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
@@ -75,13 +76,13 @@ public final class MomentText {
   }
 
   /** What text that is no moment lacks, and what to write instead. */
-  public static String mend(String text) {
+  public static Text mend(String text) {
     if (DATE.matcher(text).matches()) {
-      return "add the time of day and its zone: \"%sT09:00:00+09:00\"".formatted(text);
+      return Text.of("moment.no-time.hint", text + "T09:00:00+09:00");
     }
     Matcher written = WRITTEN.matcher(text);
     return written.matches() && written.group(7) == null && written.group(8) == null
-        ? "add its zone: \"%s+09:00\", or \"%sZ\" for UTC".formatted(text, text)
-        : "write one such as \"%s\" or \"2026-11-22 18:00 +0900\"".formatted(EXAMPLE);
+        ? Text.of("moment.no-zone.hint", text + "+09:00", text + "Z")
+        : Text.of("write.zone", EXAMPLE, "2026-11-22 18:00 +0900");
   }
 }

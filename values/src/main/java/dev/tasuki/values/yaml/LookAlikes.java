@@ -1,5 +1,6 @@
 package dev.tasuki.values.yaml;
 
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,30 +71,30 @@ public final class LookAlikes {
    */
   public record Sign(int at, int character) {
     /** As it is named in a message. */
-    public String name() {
+    public Text name() {
       return switch (character) {
-        case 0x00A0 -> "a no-break space";
-        case 0x3000 -> "a full-width space";
+        case 0x00A0 -> Text.of("sign.nobreak");
+        case 0x3000 -> Text.of("sign.wide");
         default ->
             Character.isSpaceChar(character) || Character.getType(character) == Character.FORMAT
-                ? "an invisible character (U+%04X)".formatted(character)
-                : "\"" + Character.toString(character) + "\"";
+                ? Text.of("sign.invisible", "%04X".formatted(character))
+                : Text.of("subject.quoted", Character.toString(character));
       };
     }
 
     /** What to write. */
-    public String mend() {
+    public Text mend() {
       if (Character.getType(character) == Character.FORMAT) {
-        return "delete it";
+        return Text.of("sign.delete.hint");
       }
       boolean fullWidth = character >= 0xFF01 && character <= 0xFF5E;
       String right =
           fullWidth ? Character.toString(character - 0xFEE0) : OTHERS.getOrDefault(character, " ");
       return switch (right) {
-        case " " -> "delete it, and type a common space";
-        case ":" -> "write the half-width \":\" and a space";
-        case "\"", "'" -> "write a plain " + right;
-        default -> "write the half-width \"%s\"".formatted(right);
+        case " " -> Text.of("sign.space.hint");
+        case ":" -> Text.of("sign.colon.hint");
+        case "\"", "'" -> Text.of("sign.plain-quote.hint", right);
+        default -> Text.of("sign.half-width.hint", right);
       };
     }
   }

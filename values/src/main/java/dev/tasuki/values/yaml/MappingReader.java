@@ -1,6 +1,7 @@
 package dev.tasuki.values.yaml;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -26,11 +27,11 @@ import java.util.TreeSet;
  */
 public final class MappingReader {
   private final Mapping mapping;
-  private final String what;
+  private final Text what;
   private final Problems problems;
   private final SortedSet<String> known = new TreeSet<>();
 
-  private MappingReader(Mapping mapping, String what, Problems problems) {
+  private MappingReader(Mapping mapping, Text what, Problems problems) {
     this.mapping = mapping;
     this.what = what;
     this.problems = problems;
@@ -41,11 +42,11 @@ public final class MappingReader {
    *
    * @param what the mapping is, for messages, such as {@code "the cluster prod-a"}
    */
-  public static Optional<MappingReader> of(YamlNode node, String what, Problems problems) {
+  public static Optional<MappingReader> of(YamlNode node, Text what, Problems problems) {
     if (node instanceof Mapping mapping) {
       return Optional.of(new MappingReader(mapping, what, problems));
     }
-    problems.add(wrongKind(what, node, "a mapping (key: value)"));
+    problems.add(wrongKind(what, node, Text.of("expected.mapping")));
     return Optional.empty();
   }
 
@@ -69,10 +70,10 @@ public final class MappingReader {
       return key;
     }
     if (find(key).isPresent()) {
-      String both = "both \"%s\" and its former name \"%s\" are set".formatted(key, former);
+      Text both = Text.of("key.both-names", key, former);
       problems.add(
           Problem.error(RunbookError.KEY_REPEATED, keyPlace(former), both)
-              .withHint("keep only \"%s\"".formatted(key)));
+              .withHint(Text.of("key.both-names.hint", key)));
     }
     return former;
   }
@@ -92,8 +93,8 @@ public final class MappingReader {
               RunbookError.KEY_MISSING,
               keyPlace(key),
               written
-                  ? "\"" + key + "\" of " + what + " has no value"
-                  : what + " has no \"" + key + "\""));
+                  ? Text.of("key.empty", Text.of("subject.quoted", key), what)
+                  : Text.of("key.missing", what, key)));
     }
     return value;
   }
@@ -119,10 +120,10 @@ public final class MappingReader {
     if (value instanceof Scalar scalar) {
       return Optional.of(scalar);
     }
-    Problem problem = wrongKind("\"" + key + "\"", value, "text");
+    Problem problem = wrongKind(Text.of("subject.quoted", key), value, Text.of("yaml.kind.text"));
     problems.add(
         value instanceof Mapping
-            ? problem.withHint("a template at the beginning of a value is quoted: \"${…}\"")
+            ? problem.withHint(Text.of("template.at-beginning.hint"))
             : problem);
     return Optional.empty();
   }
@@ -134,7 +135,8 @@ public final class MappingReader {
               if (value instanceof Scalar scalar && scalar.value() instanceof Boolean bool) {
                 return Optional.of(bool);
               }
-              problems.add(wrongKind("\"" + key + "\"", value, "true or false"));
+              problems.add(
+                  wrongKind(Text.of("subject.quoted", key), value, Text.of("expected.bool")));
               return Optional.empty();
             });
   }
@@ -145,7 +147,8 @@ public final class MappingReader {
         .flatMap(
             value -> {
               if (!(value instanceof Scalar scalar) || !(scalar.value() instanceof Long number)) {
-                problems.add(wrongKind("\"" + key + "\"", value, "a whole number"));
+                problems.add(
+                    wrongKind(Text.of("subject.quoted", key), value, Text.of("expected.whole")));
                 return Optional.empty();
               }
               if (number < min || number > max) {
@@ -153,7 +156,7 @@ public final class MappingReader {
                     Problem.error(
                         RunbookError.VALUE_OUT_OF_BOUNDS,
                         value.place(),
-                        "\"%s\" is %d, but goes from %d to %d".formatted(key, number, min, max)));
+                        Text.of("value.out-of-bounds", key, number, min, max)));
                 return Optional.empty();
               }
               return Optional.of(number);
@@ -196,10 +199,9 @@ public final class MappingReader {
         Problem.error(
             RunbookError.VALUE_OUT_OF_BOUNDS,
             scalar.place(),
-            "\"%s\" is \"%s\", expected one of: %s"
-                .formatted(key, scalar.text(), String.join(", ", words.keySet())));
+            Text.of("value.not-one-of", key, scalar.text(), String.join(", ", words.keySet())));
     return NearestName.of(scalar.text(), words.keySet())
-        .map(name -> problem.withHint("did you mean \"" + name + "\"?"))
+        .map(name -> problem.withHint(Text.of("name.nearest", name)))
         .orElse(problem);
   }
 
@@ -211,7 +213,8 @@ public final class MappingReader {
               if (value instanceof Listing list) {
                 return list.items();
               }
-              problems.add(wrongKind("\"" + key + "\"", value, "a list"));
+              problems.add(
+                  wrongKind(Text.of("subject.quoted", key), value, Text.of("yaml.kind.list")));
               return List.<YamlNode>of();
             })
         .orElse(List.of());
@@ -224,7 +227,11 @@ public final class MappingReader {
       if (item instanceof Scalar scalar) {
         texts.add(scalar);
       } else {
-        problems.add(wrongKind("an item of \"" + key + "\"", item, "text"));
+        problems.add(
+            wrongKind(
+                Text.of("subject.an.item", Text.of("subject.quoted", key)),
+                item,
+                Text.of("yaml.kind.text")));
       }
     }
     return List.copyOf(texts);
@@ -238,7 +245,8 @@ public final class MappingReader {
               if (value instanceof Mapping map) {
                 return map.entries();
               }
-              problems.add(wrongKind("\"" + key + "\"", value, "a mapping (name: value)"));
+              problems.add(
+                  wrongKind(Text.of("subject.quoted", key), value, Text.of("expected.names")));
               return List.<Entry>of();
             })
         .orElse(List.of());
@@ -246,7 +254,7 @@ public final class MappingReader {
 
   /** A reader of the mapping under this key; empty if it is left out or something else. */
   public Optional<MappingReader> mapping(String key) {
-    return find(key).flatMap(value -> of(value, "\"" + key + "\"", problems));
+    return find(key).flatMap(value -> of(value, Text.of("subject.quoted", key), problems));
   }
 
   /** Entries whose key has not been asked for yet, without making them known. */
@@ -281,17 +289,19 @@ public final class MappingReader {
           Problem.error(
               RunbookError.KEY_UNKNOWN,
               entry.key().place(),
-              "%s has no key \"%s\"".formatted(what, entry.name()));
+              Text.of("key.unknown", what, entry.name()));
       problems.add(
-          NearestName.hint(entry.name(), known, "keys").map(problem::withHint).orElse(problem));
+          NearestName.hint(entry.name(), known, Text.of("known.keys"))
+              .map(problem::withHint)
+              .orElse(problem));
     }
   }
 
   /** A problem for a value of another kind than expected. */
-  public static Problem wrongKind(String what, YamlNode found, String expected) {
+  public static Problem wrongKind(Text what, YamlNode found, Text expected) {
     return Problem.error(
         RunbookError.VALUE_WRONG_KIND,
         found.place(),
-        "%s is %s, expected %s".formatted(what, found.kind(), expected));
+        Text.of("value.wrong-kind", what, found.kind(), expected));
   }
 }

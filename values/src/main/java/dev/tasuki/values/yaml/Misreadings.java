@@ -1,6 +1,7 @@
 package dev.tasuki.values.yaml;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Severity;
@@ -35,8 +36,7 @@ public final class Misreadings {
           RunbookError.TEST_NAME_UNKNOWN,
           RunbookError.PARAMETER_INVALID);
 
-  static final String COMMA =
-      "inside { } a comma ends a text that is not quoted: quote the whole text";
+  static final Text COMMA = Text.of("comma.ends-text.hint");
 
   private static final Pattern TEXT_BEFORE_COMMA =
       Pattern.compile(".*[{,] *[A-Za-z0-9_.-]+: +[^\"'\\[{,][^,{}\\[\\]]*, *");
@@ -82,29 +82,31 @@ public final class Misreadings {
         .orElse(problem);
   }
 
-  private Optional<String> hint() {
+  private Optional<Text> hint() {
     return sign().or(this::quote).or(this::comma);
   }
 
-  private Optional<String> sign() {
+  private Optional<Text> sign() {
     return LookAlikes.inStructure(line)
         .filter(sign -> sign.at() >= from && sign.at() < to)
         .or(() -> LookAlikes.inWord(line.substring(from, to)))
-        .map(sign -> "it has %s in it: %s".formatted(sign.name(), sign.mend()));
+        .map(sign -> Text.of("sign.in-value", sign.name(), sign.mend()));
   }
 
-  private Optional<String> quote() {
+  private Optional<Text> quote() {
     Optional<Early> early = QuotedText.early(line);
     return early
         .filter(quote -> quote.begin() < to)
         .map(
             quote ->
-                "the %s in column %d ends the text: %s"
-                    .formatted(
-                        quote.quote(), line.codePointCount(0, quote.at()) + 1, quote.mend()));
+                Text.of(
+                    "quote.ends-early",
+                    quote.quote(),
+                    line.codePointCount(0, quote.at()) + 1,
+                    quote.mend()));
   }
 
-  private Optional<String> comma() {
+  private Optional<Text> comma() {
     String after = line.substring(to).strip();
     boolean alone = after.isEmpty() || after.startsWith(",") || after.startsWith("}");
     return alone && TEXT_BEFORE_COMMA.matcher(line.substring(0, from)).matches()

@@ -1,6 +1,7 @@
 package dev.tasuki.values.yaml;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -78,14 +79,13 @@ final class NodeComposer {
       while (events.hasNext()) {
         Event event = events.next();
         if (event instanceof DocumentStartEvent start && start.getSpecVersion().isPresent()) {
-          feature(place(event), "the directive \"%YAML\"");
+          feature(place(event), Text.of("language.directive", "%YAML"));
         }
         if (event instanceof NodeEvent node) {
           if (root.isPresent()) {
             problems.add(
-                Problem.error(
-                        RunbookError.YAML_FEATURE, place(event), "a second document begins here")
-                    .withHint("write one document per file"));
+                Problem.error(RunbookError.YAML_FEATURE, place(event), Text.of("document.second"))
+                    .withHint(Text.of("document.second.hint")));
             return root;
           }
           root = Optional.of(node(node, 1));
@@ -96,7 +96,7 @@ final class NodeComposer {
     }
     if (root.isEmpty() || root.get() instanceof Nothing) {
       problems.add(
-          Problem.error(RunbookError.YAML_SYNTAX, Place.ofFile(file), "the file is empty"));
+          Problem.error(RunbookError.YAML_SYNTAX, Place.ofFile(file), Text.of("file.empty")));
       return Optional.empty();
     }
     return root;
@@ -128,9 +128,7 @@ final class NodeComposer {
     if (depth > DEEPEST) {
       problems.add(
           Problem.error(
-              RunbookError.VALUE_OUT_OF_BOUNDS,
-              place,
-              "the file is nested deeper than " + DEEPEST + " levels"));
+              RunbookError.VALUE_OUT_OF_BOUNDS, place, Text.of("file.too-deep", DEEPEST)));
       throw new BoundsPassed();
     }
     if (nodes > MOST_NODES) {
@@ -138,7 +136,7 @@ final class NodeComposer {
           Problem.error(
               RunbookError.VALUE_OUT_OF_BOUNDS,
               place,
-              "the file has more than " + MOST_NODES + " values"));
+              Text.of("file.too-many-values", MOST_NODES)));
       throw new BoundsPassed();
     }
   }
@@ -149,12 +147,14 @@ final class NodeComposer {
       if (!aliases.add(name)) {
         return;
       }
-      feature(place, "the alias \"*" + event.getAnchor().map(Anchor::getValue).orElse("") + "\"");
+      feature(
+          place,
+          Text.of("language.alias", "*" + event.getAnchor().map(Anchor::getValue).orElse("")));
       return;
     }
     event
         .getAnchor()
-        .ifPresent(anchor -> feature(place, "the anchor \"&" + anchor.getValue() + "\""));
+        .ifPresent(anchor -> feature(place, Text.of("language.anchor", "&" + anchor.getValue())));
     Optional<String> tag =
         switch (event) {
           case ScalarEvent scalar -> scalar.getTag();
@@ -167,16 +167,16 @@ final class NodeComposer {
                 Problem.error(
                         RunbookError.YAML_FEATURE,
                         place,
-                        "the tag \""
-                            + name.replace("tag:yaml.org,2002:", "!!")
-                            + "\" is not part of the language")
-                    .withHint("quote an expression that begins with \"!\"")));
+                        Text.of(
+                            "language.unsupported",
+                            Text.of("language.tag", name.replace("tag:yaml.org,2002:", "!!"))))
+                    .withHint(Text.of("bang.quote.hint"))));
   }
 
-  private void feature(Place place, String what) {
+  private void feature(Place place, Text what) {
     problems.add(
-        Problem.error(RunbookError.YAML_FEATURE, place, what + " is not part of the language")
-            .withHint("write the value out, or quote it if it is text"));
+        Problem.error(RunbookError.YAML_FEATURE, place, Text.of("language.unsupported", what))
+            .withHint(Text.of("language.unsupported.hint")));
   }
 
   private YamlNode scalar(ScalarEvent event, Place place) {
@@ -211,8 +211,8 @@ final class NodeComposer {
           Problem.warning(
                   RunbookError.YAML_SYNTAX,
                   new Place(file, end.line(), column, 1),
-                  "the text ends here: what follows \" #\" is a comment in YAML")
-              .withHint("quote the whole text if it belongs to it, or write \"# \""));
+                  Text.of("comment.ends-text"))
+              .withHint(Text.of("comment.ends-text.hint")));
     }
   }
 
@@ -229,8 +229,7 @@ final class NodeComposer {
             Problem.warning(
                     RunbookError.YAML_SYNTAX,
                     new Place(file, number, column, 1),
-                    sign.get().name()
-                        + " stands here, so that this line belongs to the text above it")
+                    Text.of("sign.continues-text", sign.get().name()))
                 .withHint(sign.get().mend()));
       }
     }
@@ -294,13 +293,12 @@ final class NodeComposer {
       Entry first = entries.putIfAbsent(name, new Entry(key.get(), value));
       if (first != null) {
         problems.add(
-            Problem.error(
-                    RunbookError.KEY_REPEATED,
-                    key.get().place(),
-                    "the key \"" + name + "\" stands here for a second time")
+            Problem.error(RunbookError.KEY_REPEATED, key.get().place(), Text.of("key.twice", name))
                 .withHint(
-                    "it already stands in line %d, column %d"
-                        .formatted(first.key().place().line(), first.key().place().column())));
+                    Text.of(
+                        "key.twice.hint",
+                        first.key().place().line(),
+                        first.key().place().column())));
       }
     }
     return new Mapping(place, List.copyOf(entries.values()));
@@ -322,8 +320,7 @@ final class NodeComposer {
                     Problem.warning(
                             RunbookError.YAML_SYNTAX,
                             key.place(),
-                            "\"%s\" is a key without a value, since %s stands in it"
-                                .formatted(key.text(), sign.name()))
+                            Text.of("key.alone", key.text(), sign.name()))
                         .withHint(sign.mend())),
             () -> textBefore.ifPresent(text -> cutOff(text, key)));
   }
@@ -333,8 +330,7 @@ final class NodeComposer {
         Problem.warning(
                 RunbookError.YAML_SYNTAX,
                 rest.place(),
-                "the text \"%s\" ends at the comma, and \"%s\" is a key without a value"
-                    .formatted(text.text(), rest.text()))
+                Text.of("comma.ends-text", text.text(), rest.text()))
             .withHint(Misreadings.COMMA));
   }
 
@@ -349,7 +345,7 @@ final class NodeComposer {
   private Optional<Scalar> key(NodeEvent event, int depth) throws BoundsPassed {
     YamlNode key = node(event, depth + 1);
     if (event instanceof ScalarEvent scalar && scalar.isPlain() && scalar.getValue().equals("<<")) {
-      feature(key.place(), "the merge key \"<<\"");
+      feature(key.place(), Text.of("language.merge", "<<"));
       return Optional.empty();
     }
     if (key instanceof Scalar scalar) {
@@ -358,11 +354,9 @@ final class NodeComposer {
     if (!(event instanceof AliasEvent)) {
       Problem problem =
           Problem.error(
-              RunbookError.VALUE_WRONG_KIND,
-              key.place(),
-              "a key is " + key.kind() + ", not a word");
+              RunbookError.VALUE_WRONG_KIND, key.place(), Text.of("key.not-a-word", key.kind()));
       problems.add(
-          key instanceof Mapping ? problem.withHint("quote a template: \"${…}\"") : problem);
+          key instanceof Mapping ? problem.withHint(Text.of("template.quote.hint")) : problem);
     }
     return Optional.empty();
   }

@@ -1,6 +1,7 @@
 package dev.tasuki.values.yaml;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -32,11 +33,8 @@ final class PlainScalars {
       }
     } catch (NumberFormatException e) {
       problems.add(
-          Problem.error(
-                  RunbookError.VALUE_OUT_OF_BOUNDS,
-                  place,
-                  "the number \"" + text + "\" is too large")
-              .withHint("a number has at most 64 bits; quote it if it is text"));
+          Problem.error(RunbookError.VALUE_OUT_OF_BOUNDS, place, Text.of("number.too-large", text))
+              .withHint(Text.of("number.too-large.hint")));
     }
     return new YamlNode.Scalar(place, text, YamlNode.Style.PLAIN, value, layout);
   }

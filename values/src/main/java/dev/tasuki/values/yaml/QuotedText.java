@@ -1,5 +1,6 @@
 package dev.tasuki.values.yaml;
 
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
 /** Finds a quote within quoted text that ends it too early. */
@@ -36,10 +37,8 @@ final class QuotedText {
    */
   record Early(int begin, int at, char quote) {
     /** What to write instead. */
-    String mend() {
-      return quote == '"'
-          ? "write ' for the quotes inside, or put ' around the whole text instead"
-          : "write \" for the quotes inside, or put \" around the whole text instead";
+    Text mend() {
+      return quote == '"' ? Text.of("quote.single.hint") : Text.of("quote.double.hint");
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.tasuki.values.yaml;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -42,9 +43,9 @@ public record SourceText(String file, String content) {
     try (InputStream in = Files.newInputStream(file)) {
       return decode(name, in.readNBytes(MAXIMUM_BYTES + 1), problems);
     } catch (NoSuchFileException e) {
-      problems.add(unreadable(name, "there is no file \"" + name + "\""));
+      problems.add(unreadable(name, Text.of("file.not-found", name)));
     } catch (IOException e) {
-      problems.add(unreadable(name, "\"" + name + "\" cannot be read: " + e.getMessage()));
+      problems.add(unreadable(name, Text.of("file.unreadable", name, e.getMessage())));
     }
     return Optional.empty();
   }
@@ -52,7 +53,7 @@ public record SourceText(String file, String content) {
   /** Bytes as text, or empty with a problem: over 1 MiB, or no UTF-8. */
   public static Optional<SourceText> decode(String name, byte[] bytes, Problems problems) {
     if (bytes.length > MAXIMUM_BYTES) {
-      problems.add(unreadable(name, "the file is larger than 1 MiB"));
+      problems.add(unreadable(name, Text.of("file.too-large")));
       return Optional.empty();
     }
     try {
@@ -61,12 +62,12 @@ public record SourceText(String file, String content) {
       return Optional.of(new SourceText(name, content));
     } catch (CharacterCodingException e) {
       problems.add(
-          unreadable(name, "the file is no UTF-8 text").withHint("save it with encoding UTF-8"));
+          unreadable(name, Text.of("file.encoding")).withHint(Text.of("file.encoding.hint")));
       return Optional.empty();
     }
   }
 
-  private static Problem unreadable(String name, String message) {
+  private static Problem unreadable(String name, Text message) {
     return Problem.error(RunbookError.FILE_UNREADABLE, Place.ofFile(name), message);
   }
 

@@ -1,6 +1,7 @@
 package dev.tasuki.values.yaml;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import java.util.List;
@@ -45,9 +46,10 @@ final class SyntaxComplaint {
         return Optional.of(
             at(
                 in(number, text, early.get().at()),
-                "this %s ends the text that begins in column %d, and what follows is left over"
-                    .formatted(
-                        early.get().quote(), text.codePointCount(0, early.get().begin()) + 1),
+                Text.of(
+                    "quote.text-left-over",
+                    early.get().quote(),
+                    text.codePointCount(0, early.get().begin()) + 1),
                 early.get().mend()));
       }
     }
@@ -64,7 +66,7 @@ final class SyntaxComplaint {
         return Optional.of(
             at(
                 in(number, text, sign.get().at()),
-                sign.get().name() + " stands here, which means nothing to YAML",
+                Text.of("sign.in-yaml", sign.get().name()),
                 sign.get().mend()));
       }
     }
@@ -82,20 +84,14 @@ final class SyntaxComplaint {
       return noToken();
     }
     if (context.contains("quoted scalar")) {
-      return at(
-          begin, "the text that begins with this quote has no end", "close it with the same quote");
+      return at(begin, Text.of("quote.unclosed"), Text.of("quote.unclosed.hint"));
     }
     if (context.contains("an alias") || context.contains("an anchor")) {
       return at(
-          begin,
-          "a value that begins with \"%s\" means something else in YAML".formatted(sign(begin)),
-          "quote it if it is text");
+          begin, Text.of("yaml.reserved-sign", sign(begin)), Text.of("yaml.reserved-sign.hint"));
     }
     if (context.contains("a tag")) {
-      return at(
-          begin,
-          "a value that begins with \"!\" is a tag in YAML",
-          "quote an expression that begins with \"!\": '!params.x'");
+      return at(begin, Text.of("bang.tag"), Text.of("bang.tag.hint"));
     }
     if (context.contains("flow mapping") || context.contains("flow sequence")) {
       return inBraces();
@@ -108,41 +104,37 @@ final class SyntaxComplaint {
     }
     return at(
         place,
-        "the file is no YAML%s: %s".formatted(context.isEmpty() ? "" : " " + context, problem),
-        "");
+        context.isEmpty()
+            ? Text.of("yaml.invalid", problem)
+            : Text.of("yaml.invalid-in-context", context, problem),
+        Text.EMPTY);
   }
 
   private Problem noToken() {
     String sign = sign(place);
     return sign.equals("\t")
-        ? at(place, "a tab stands where YAML wants spaces", "indent with spaces")
+        ? at(place, Text.of("yaml.tab"), Text.of("yaml.tab.hint"))
         : at(
             place,
-            "in YAML no value begins with \"%s\"".formatted(sign),
-            "quote it: \"%s…\"".formatted(sign));
+            Text.of("yaml.wrong-first-sign", sign),
+            Text.of("yaml.wrong-first-sign.hint", sign));
   }
 
   private Problem inBraces() {
     if (sign(place).equals("{") && before(place).endsWith("$")) {
-      return at(
-          place, "a template inside { } or [ ] is not quoted", "write it in quotes: \"${…}\"");
+      return at(place, Text.of("yaml.template-in-braces"), Text.of("yaml.template-in-braces.hint"));
     }
     String open = sign(begin);
     return at(
         begin,
-        "what begins with this \"%s\" has no end, or lacks a comma before line %d, column %d"
-            .formatted(open, place.line(), place.column()),
-        "close it with \"%s\"; quote texts with \",\", \": \", { } or [ ] in them"
-            .formatted(open.equals("[") ? "]" : "}"));
+        Text.of("yaml.unclosed", open, place.line(), place.column()),
+        Text.of("yaml.unclosed.hint", open.equals("[") ? "]" : "}"));
   }
 
   private Problem colon() {
     String before = before(place);
     return before.contains(": ")
-        ? at(
-            place,
-            "the text has a colon with a space in it, which begins a value in YAML",
-            "quote the whole text: \"…: …\"")
+        ? at(place, Text.of("yaml.colon-in-text"), Text.of("yaml.colon-in-text.hint"))
         : otherColumn();
   }
 
@@ -152,21 +144,20 @@ final class SyntaxComplaint {
       boolean braces = before.endsWith("}") || before.endsWith("]");
       return at(
           place,
-          "something follows the closing %s".formatted(braces ? "bracket" : "quote"),
-          "quote the whole value, such as an expression: '\"a\" == params.b'");
+          Text.of("yaml.text-after-end", braces ? Text.of("word.bracket") : Text.of("word.quote")),
+          Text.of("yaml.text-after-end.hint"));
     }
     return otherColumn();
   }
 
   private Problem otherColumn() {
     if (line(place).substring(0, Math.max(0, indent(place))).contains("\t")) {
-      return at(place, "the line is indented with a tab", "indent with spaces");
+      return at(place, Text.of("yaml.tab.indent"), Text.of("yaml.tab.hint"));
     }
     return at(
         new Place(place.file(), place.line(), indent(place) + 1, 1),
-        "this line begins in column %d, where nothing around it begins"
-            .formatted(indent(place) + 1),
-        "keys of one step begin in the same column; so do the \"-\" of one list");
+        Text.of("yaml.wrong-column", indent(place) + 1),
+        Text.of("yaml.wrong-column.hint"));
   }
 
   private int indent(Place at) {
@@ -193,7 +184,7 @@ final class SyntaxComplaint {
         : "";
   }
 
-  private static Problem at(Place place, String message, String hint) {
+  private static Problem at(Place place, Text message, Text hint) {
     Problem problem = Problem.error(RunbookError.YAML_SYNTAX, place, message);
     return hint.isEmpty() ? problem : problem.withHint(hint);
   }

@@ -1,5 +1,6 @@
 package dev.tasuki.values.yaml;
 
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +14,7 @@ public sealed interface YamlNode {
   Place place();
 
   /** What it is, for messages, such as {@code a list}. */
-  String kind();
+  Text kind();
 
   /**
    * A single value.
@@ -26,12 +27,12 @@ public sealed interface YamlNode {
   record Scalar(Place place, String text, Style style, Object value, ScalarLayout layout)
       implements YamlNode {
     @Override
-    public String kind() {
+    public Text kind() {
       return switch (value) {
-        case Long whole -> "the number " + whole;
-        case Double real -> "the number " + real;
-        case Boolean bool -> "the value " + bool;
-        default -> "text";
+        case Long whole -> Text.of("yaml.kind.number", whole);
+        case Double real -> Text.of("yaml.kind.number", real);
+        case Boolean bool -> Text.of("yaml.kind.value", bool);
+        default -> Text.of("yaml.kind.text");
       };
     }
 
@@ -56,8 +57,8 @@ public sealed interface YamlNode {
   /** Nothing, or {@code null}. */
   record Nothing(Place place) implements YamlNode {
     @Override
-    public String kind() {
-      return "nothing";
+    public Text kind() {
+      return Text.of("yaml.kind.nothing");
     }
   }
 
@@ -67,8 +68,8 @@ public sealed interface YamlNode {
     }
 
     @Override
-    public String kind() {
-      return "a list";
+    public Text kind() {
+      return Text.of("yaml.kind.list");
     }
   }
 
@@ -79,8 +80,8 @@ public sealed interface YamlNode {
     }
 
     @Override
-    public String kind() {
-      return "a mapping";
+    public Text kind() {
+      return Text.of("yaml.kind.mapping");
     }
 
     public Optional<Entry> entry(String key) {

@@ -1,6 +1,7 @@
 package dev.tasuki.values.yaml;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -40,14 +41,14 @@ public final class YamlReader {
           Problem.error(
                   RunbookError.YAML_SYNTAX,
                   placeOf(source.file(), characters, e.getPosition()),
-                  "the character U+%04X may not stand in YAML".formatted(e.getCodePoint()))
-              .withHint("remove it, or write it as an escape in double quotes"));
+                  Text.of("yaml.forbidden-character", "%04X".formatted(e.getCodePoint())))
+              .withHint(Text.of("yaml.forbidden-character.hint")));
     } catch (YamlEngineException e) {
       problems.add(
           Problem.error(
               RunbookError.YAML_SYNTAX,
               Place.ofFile(source.file()),
-              "the file is no YAML: " + e.getMessage()));
+              Text.of("yaml.invalid", e.getMessage())));
     }
     return Optional.empty();
   }

@@ -17,7 +17,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -27,8 +29,8 @@ import org.junit.jupiter.api.Test;
 
 /** Reads the sources of all modules. */
 class TextKeysTest {
-  private static final Path BUNDLES =
-      Path.of("../texts/src/main/resources/dev/tasuki/texts/message");
+  private static final Pattern KEY = Pattern.compile("\"([a-z0-9.-]+)\"");
+  private static final Path BUNDLES = Path.of("../texts/src/main/resources/dev/tasuki/texts");
 
   @Test
   void aKeyStandsInOnePairOfFiles() throws IOException {
@@ -39,6 +41,26 @@ class TextKeysTest {
 
   @Test
   void everyKeyInTheCodeHasItsArgumentsInBothLanguages() throws IOException {
+    assertThat(wrongCalls(sources())).isEmpty();
+  }
+
+  /** The files of errors also have sentences that are only matched. */
+  @Test
+  void everySentenceOfAProblemIsUsed() throws IOException {
+    Set<String> named = new HashSet<>();
+    for (Path source : sources()) {
+      KEY.matcher(Files.readString(source)).results().forEach(key -> named.add(key.group(1)));
+    }
+
+    assertThat(files(BUNDLES.resolve("problem"), "_en.properties"))
+        .filteredOn(file -> !file.getFileName().toString().startsWith("error"))
+        .flatMap(file -> read(file).stringPropertyNames())
+        .isNotEmpty()
+        .filteredOn(key -> !named.contains(key))
+        .isEmpty();
+  }
+
+  private static List<Path> sources() throws IOException {
     List<Path> sources = new ArrayList<>();
     try (Stream<Path> modules = Files.list(Path.of(".."))) {
       for (Path root : modules.map(module -> module.resolve("src/main/java")).toList()) {
@@ -49,7 +71,7 @@ class TextKeysTest {
         }
       }
     }
-    assertThat(wrongCalls(sources)).isEmpty();
+    return sources;
   }
 
   @Test
@@ -101,7 +123,7 @@ class TextKeysTest {
 
   private static List<String> keys(String ending) throws IOException {
     return files(BUNDLES, ending).stream()
-        .map(file -> Bundles.read(Bundles.class, Bundles.FOLDER + file.getFileName()))
+        .map(TextKeysTest::read)
         .flatMap(bundle -> bundle.stringPropertyNames().stream())
         .toList();
   }
@@ -110,5 +132,9 @@ class TextKeysTest {
     try (Stream<Path> all = Files.walk(root)) {
       return all.filter(file -> file.toString().endsWith(ending)).sorted().toList();
     }
+  }
+
+  private static Properties read(Path file) {
+    return Bundles.read(Bundles.class, "/dev/tasuki/texts/" + BUNDLES.relativize(file));
   }
 }

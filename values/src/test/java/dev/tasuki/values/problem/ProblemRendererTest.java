@@ -3,14 +3,18 @@ package dev.tasuki.values.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ProblemRendererTest {
   private static final Problem PROBLEM =
-      Problem.error(RunbookError.KEY_UNKNOWN, new Place("a.yaml", 2, 3, 4), "no key \"colour\"")
-          .withHint("remove it");
+      Problem.error(
+              RunbookError.KEY_UNKNOWN,
+              new Place("a.yaml", 2, 3, 4),
+              Text.literal("no key \"colour\""))
+          .withHint(Text.literal("remove it"));
 
   @Test
   void jsonHasTheFieldsThatAreDocumented() {
@@ -25,7 +29,9 @@ final class ProblemRendererTest {
   void whatCouldMoveATerminalsCursorIsMadeVisible() {
     Problem evil =
         Problem.error(
-            RunbookError.KEY_UNKNOWN, new Place("a.yaml", 1, 1, 1), "no key \"\u001b[31m\u202e\"");
+            RunbookError.KEY_UNKNOWN,
+            new Place("a.yaml", 1, 1, 1),
+            Text.literal("no key \"\u001b[31m\u202e\""));
     assertThat(ProblemRenderer.text(List.of(evil), (file, line) -> Optional.of("\u001b[2J x")))
         .doesNotContain("\u001b")
         .doesNotContain("\u202e");
@@ -34,7 +40,8 @@ final class ProblemRendererTest {
   @Test
   void aLongLineIsCutAroundTheCaret() {
     Problem far =
-        Problem.error(RunbookError.KEY_UNKNOWN, new Place("a.yaml", 1, 5_001, 3), "there");
+        Problem.error(
+            RunbookError.KEY_UNKNOWN, new Place("a.yaml", 1, 5_001, 3), Text.literal("there"));
     String text =
         ProblemRenderer.text(
             List.of(far), (file, line) -> Optional.of("x".repeat(5_000) + "yyy" + "z".repeat(500)));
@@ -46,7 +53,8 @@ final class ProblemRendererTest {
   @Test
   void aProblemOfAWholeFileHasNoLine() {
     Problem whole =
-        Problem.error(RunbookError.FILE_UNREADABLE, Place.ofFile("a.yaml"), "no such file");
+        Problem.error(
+            RunbookError.FILE_UNREADABLE, Place.ofFile("a.yaml"), Text.literal("no such file"));
     assertThat(ProblemRenderer.text(List.of(whole), (file, line) -> Optional.empty()))
         .isEqualTo("a.yaml: error[TSK111]: no such file\n");
   }

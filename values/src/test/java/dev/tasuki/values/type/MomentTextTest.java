@@ -44,9 +44,11 @@ final class MomentTextTest {
 
   @Test
   void whatIsMissingIsNamed() {
-    assertThat(MomentText.mend("2026-12-20")).contains("the time of day and its zone");
-    assertThat(MomentText.mend("2026-12-20 18:05")).startsWith("add its zone").contains("+09:00");
-    assertThat(MomentText.mend("soon")).contains("2026-11-22T09:00:00Z");
+    assertThat(MomentText.mend("2026-12-20").english()).contains("the time of day and its zone");
+    assertThat(MomentText.mend("2026-12-20 18:05").english())
+        .startsWith("add its zone")
+        .contains("+09:00");
+    assertThat(MomentText.mend("soon").english()).contains("2026-11-22T09:00:00Z");
   }
 
   @Test

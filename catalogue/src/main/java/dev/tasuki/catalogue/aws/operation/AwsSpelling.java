@@ -1,6 +1,7 @@
 package dev.tasuki.catalogue.aws.operation;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.yaml.YamlNode;
@@ -126,9 +127,7 @@ public final class AwsSpelling {
         entries.add(ours);
       } else {
         problems.error(
-            RunbookError.KEY_REPEATED,
-            entry.key().place(),
-            "the key \"%s\" stands here for a second time".formatted(ours.name()));
+            RunbookError.KEY_REPEATED, entry.key().place(), Text.of("key.twice", ours.name()));
       }
     }
     return new Mapping(map.place(), entries);

@@ -6,6 +6,7 @@ import dev.tasuki.catalogue.Risk;
 import dev.tasuki.catalogue.aws.operation.ReviewedRow.EffectRead;
 import dev.tasuki.catalogue.aws.operation.ReviewedRow.FactsRead;
 import dev.tasuki.catalogue.aws.operation.ReviewedRow.RowRead;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ final class ChangeRows {
       MappingReader root, String key, Function<MappingReader, T> reader) {
     SortedMap<String, T> read = new TreeMap<>();
     for (YamlNode.Entry entry : root.entries(key)) {
-      MappingReader.of(entry.value(), entry.name(), root.problems())
+      MappingReader.of(entry.value(), Text.literal(entry.name()), root.problems())
           .ifPresent(keys -> read.put(entry.name(), whole(keys, reader)));
     }
     return read;

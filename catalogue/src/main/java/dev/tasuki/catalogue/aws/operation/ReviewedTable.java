@@ -3,6 +3,7 @@ package dev.tasuki.catalogue.aws.operation;
 import dev.tasuki.catalogue.Inverse;
 import dev.tasuki.catalogue.Repeat;
 import dev.tasuki.catalogue.Risk;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.SourceText;
@@ -48,7 +49,7 @@ record ReviewedTable(
   static ReviewedTable read(String service, SourceText file) {
     Problems problems = new Problems();
     return YamlReader.read(file, problems)
-        .flatMap(root -> MappingReader.of(root, file.file(), problems))
+        .flatMap(root -> MappingReader.of(root, Text.literal(file.file()), problems))
         .map(root -> whole(service, root))
         .filter(_ -> !problems.hasErrors())
         .orElseThrow(

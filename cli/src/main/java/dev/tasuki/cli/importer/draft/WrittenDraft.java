@@ -3,7 +3,6 @@ package dev.tasuki.cli.importer.draft;
 import dev.tasuki.catalogue.Risk;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.problem.Problem;
-import dev.tasuki.values.problem.ProblemText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -186,7 +185,7 @@ public final class WrittenDraft {
       objections.waitMissing = true;
       return news;
     }
-    String why = ProblemText.in(error.message(), draft.language());
+    String why = error.text().in(draft.language());
     Optional<DraftStep> step = yaml.stepAt(error.place().line());
     if (step.isEmpty()) {
       Map.Entry<Integer, String> parameter = parameterLines.floorEntry(error.place().line());

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.check.expression;
 import dev.tasuki.runbook.expression.Reference;
 import dev.tasuki.runbook.expression.References;
 import dev.tasuki.runbook.expression.TypedExpressions;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.Optional;
 
@@ -12,7 +13,7 @@ import java.util.Optional;
  * @param reason why, as the beginning of a sentence
  * @param at where it stands in the expression
  */
-record Absence(String reason, int at, int length) {
+record Absence(Text reason, int at, int length) {
   /** The first one in an expression. */
   static Optional<Absence> in(String expression, TypedExpressions typed) {
     for (Reference read : References.of(expression)) {
@@ -30,11 +31,11 @@ record Absence(String reason, int at, int length) {
     return Optional.empty();
   }
 
-  private static String reason(Reference read) {
+  private static Text reason(Reference read) {
     return switch (read.root()) {
-      case "steps" -> "the step \"%s\" may not have run here".formatted(read.name());
-      case "vars" -> "the variable \"%s\" may not be set here".formatted(read.name());
-      default -> "\"%s.%s\" is optional".formatted(read.root(), read.name());
+      case "steps" -> Text.of("absent.step", read.name());
+      case "vars" -> Text.of("absent.variable", read.name());
+      default -> Text.of("absent.optional", read.root() + "." + read.name());
     };
   }
 }

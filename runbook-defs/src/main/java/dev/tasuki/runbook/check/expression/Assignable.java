@@ -1,5 +1,6 @@
 package dev.tasuki.runbook.check.expression;
 
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.Optional;
 
@@ -42,25 +43,25 @@ public final class Assignable {
   }
 
   /** What makes the one out of the other, where something does. */
-  public static Optional<String> conversion(ValueType given, ValueType type) {
+  public static Optional<Text> conversion(ValueType given, ValueType type) {
     return switch (type) {
       case ValueType.Int _
           when given instanceof ValueType.Text || given instanceof ValueType.Real ->
-          Optional.of("convert it: int(…)");
+          Optional.of(Text.of("hint.convert-it", "int(…)"));
       case ValueType.Real _ when given instanceof ValueType.Text ->
-          Optional.of("convert it: double(…)");
+          Optional.of(Text.of("hint.convert-it", "double(…)"));
       case ValueType.Text _ when given instanceof ValueType.Listing ->
-          Optional.of("join it: .join(\", \")");
+          Optional.of(Text.of("expression.join.hint"));
       case ValueType.Text _
           when given instanceof ValueType.Int
               || given instanceof ValueType.Real
               || given instanceof ValueType.Bool ->
-          Optional.of("convert it: string(…)");
+          Optional.of(Text.of("hint.convert-it", "string(…)"));
       case ValueType.Span _ when given instanceof ValueType.Text ->
-          Optional.of("convert it: duration(…)");
-      case ValueType.Listing list when to(given, list.of()) -> Optional.of("write a list: [ … ]");
+          Optional.of(Text.of("hint.convert-it", "duration(…)"));
+      case ValueType.Listing list when to(given, list.of()) -> Optional.of(Text.of("write.list"));
       case ValueType.Secret _ when given instanceof ValueType.Text ->
-          Optional.of("declare what it comes from with \"type: secret\"");
+          Optional.of(Text.of("secret.declare.hint"));
       default -> Optional.empty();
     };
   }

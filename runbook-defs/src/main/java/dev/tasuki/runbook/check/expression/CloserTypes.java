@@ -6,6 +6,7 @@ import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.ExpressionTree;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.type.TypeText;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.ValueType.Field;
 import dev.tasuki.values.type.ValueType.Structure;
@@ -27,12 +28,10 @@ public final class CloserTypes {
   private static final ValueType DYN = new ValueType.Dyn();
   private static final ValueType TEXTS = new ValueType.Mapping(TEXT);
 
-  private static final String METADATA = "the metadata of a custom resource";
-
   /** What a trigger sees; its labels and annotations are text, whatever stands in them. */
   static final Structure ALERT =
       structure(
-          "the alert",
+          TypeText.ALERT,
           Map.ofEntries(
               Map.entry("status", TEXT),
               Map.entry("identity", TEXT),
@@ -54,7 +53,7 @@ public final class CloserTypes {
   /** An object of which only these fields are surely there. */
   static final Structure CUSTOM =
       structure(
-          "a custom resource",
+          TypeText.CUSTOM_RESOURCE,
           Map.of(
               "apiVersion",
               TEXT,
@@ -62,7 +61,7 @@ public final class CloserTypes {
               TEXT,
               "metadata",
               structure(
-                  METADATA,
+                  TypeText.METADATA,
                   Map.of(
                       "name",
                       TEXT,
@@ -73,7 +72,7 @@ public final class CloserTypes {
                       "creationTimestamp",
                       TEXT,
                       "lastEdit",
-                      structure("the last edit", Map.of("time", TEXT, "manager", TEXT))))));
+                      structure(TypeText.LAST_EDIT, Map.of("time", TEXT, "manager", TEXT))))));
 
   private static final String CUSTOM_LIST = "kubernetes.ListOfCustom";
   private static final int MOST_DEFINITIONS = 50;
@@ -93,7 +92,7 @@ public final class CloserTypes {
   }
 
   static boolean isCustom(Structure structure) {
-    return structure.name().equals(CUSTOM.name()) || structure.name().equals(METADATA);
+    return structure.name().equals(CUSTOM.name()) || structure.name().equals(TypeText.METADATA);
   }
 
   /** Whether CEL may have let something pass for it does not know this type. */
@@ -242,7 +241,7 @@ public final class CloserTypes {
         }
         fields.add(new Field(name, entry.optional() ? DYN : of(entry.value())));
       }
-      return TypeSize.bounded(new Structure("the map", fields));
+      return TypeSize.bounded(new Structure(TypeText.MAP, fields));
     }
   }
 
@@ -286,7 +285,7 @@ public final class CloserTypes {
       case ValueType.Dyn _ -> CUSTOM;
       case Structure list when list.name().equals(CUSTOM_LIST) ->
           new Structure(
-              "the list of custom resources",
+              TypeText.CUSTOM_RESOURCES,
               List.of(new Field("items", new ValueType.Listing(CUSTOM))));
       default -> known;
     };

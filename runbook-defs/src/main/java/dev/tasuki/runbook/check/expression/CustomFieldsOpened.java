@@ -3,6 +3,7 @@ package dev.tasuki.runbook.check.expression;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.ExpressionTree;
 import dev.tasuki.runbook.expression.ExpressionTree.Reading;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.Optional;
 
@@ -22,9 +23,10 @@ final class CustomFieldsOpened implements ExpressionRule {
                   expression.warning(
                       RunbookError.REFERENCE_UNKNOWN,
                       unsure,
-                      "the object may have no \"%s\" yet, and then the step fails"
-                          .formatted(unsure.name()),
-                      "read it with \".?\": %s.orValue(…)".formatted(opened(field, unsure))));
+                      Text.of("custom-resource.field-may-be-absent", unsure.name()),
+                      Text.of(
+                          "custom-resource.field-may-be-absent.hint",
+                          opened(field, unsure) + ".orValue(…)")));
     }
   }
 

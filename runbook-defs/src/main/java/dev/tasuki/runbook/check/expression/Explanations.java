@@ -7,6 +7,7 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.expression.FunctionNames;
 import dev.tasuki.runbook.expression.TypedExpressions;
 import dev.tasuki.runbook.expression.TypedExpressions.Complaint;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -84,16 +85,22 @@ final class Explanations {
         Problem.error(
             RunbookError.EXPRESSION_INVALID,
             place,
-            complaint.message().startsWith("this is no ")
-                ? literal(complaint.offset()) + " " + complaint.message().substring(5)
-                : "the expression is wrong: " + complaint.message());
+            complaint
+                .about(literal(complaint.offset()))
+                .orElseGet(() -> Text.of("cel.wrong", complaint.text())));
     subject.add(Advice.on(complaint.message(), text).map(problem::withHint).orElse(problem));
   }
 
   /** The text in quotes that stands there. */
-  private String literal(int at) {
+  private Text literal(int at) {
     Matcher quoted = QUOTED.matcher(text);
-    return quoted.find(Math.min(at, text.length())) ? quoted.group() : "this";
+    if (!quoted.find(Math.min(at, text.length()))) {
+      return Text.of("subject.this-literal");
+    }
+    String written = quoted.group();
+    return written.startsWith("'")
+        ? Text.literal(written)
+        : Text.of("subject.quoted", written.substring(1, written.length() - 1));
   }
 
   private void mayBeAbsent(Place place, Complaint complaint) {
@@ -102,9 +109,9 @@ final class Explanations {
         RunbookError.EXPRESSION_INVALID,
         absent.map(found -> scalar.placeOf(offset + found.at(), found.length())).orElse(place),
         absent
-            .map(found -> found.reason() + ": its value may be absent")
-            .orElse("a value may be absent: " + complaint.message()),
-        "open it: .orValue(…)");
+            .map(found -> Text.of("absent.because", found.reason()))
+            .orElse(Text.of("cel.absent.value", complaint.text())),
+        Text.of("absent.hint", ".orValue(…)"));
   }
 
   private void undeclared(int at, String name) {
@@ -119,31 +126,30 @@ final class Explanations {
     if (from >= 0 && after.startsWith("(")) {
       boolean member = text.substring(0, start).stripTrailing().endsWith(".");
       List<String> known = member ? FunctionNames.member() : FunctionNames.global();
-      Optional<String> near =
-          NearestName.of(name, known).map(right -> "did you mean \"" + right + "\"?");
+      Optional<Text> near = NearestName.of(name, known).map(NearestName::proposal);
       Problem problem =
           Problem.error(
               RunbookError.REFERENCE_UNKNOWN,
               scalar.placeOf(offset + start, name.length()),
-              "there is no function \"%s\"".formatted(name));
+              Text.of("function.unknown", name));
       subject.add(near.or(() -> swapped(name, member)).map(problem::withHint).orElse(problem));
       return;
     }
     subject.add(new UnknownVariable(subject, scope).problem(place(at), name));
   }
 
-  private static Optional<String> swapped(String name, boolean member) {
+  private static Optional<Text> swapped(String name, boolean member) {
     if (member && FunctionNames.global().contains(name)) {
-      return Optional.of("write \"" + name + "(…)\"");
+      return Optional.of(Text.of("write.quoted", name + "(…)"));
     }
     return !member && FunctionNames.member().contains(name)
-        ? Optional.of("write \"….%s(…)\"".formatted(name))
+        ? Optional.of(Text.of("write.quoted", "…." + name + "(…)"))
         : Optional.empty();
   }
 
   private void field(int at, String field) {
     Matcher owner = OWNER.matcher(text.substring(0, at));
-    String of = owner.find() ? owner.group(1) : "the value";
+    String of = owner.find() ? owner.group(1) : "";
     int start = Math.max(at, text.indexOf(field, at));
     Place place = scalar.placeOf(offset + start, field.length());
     boolean root = at == of.length() || !text.startsWith(".", Math.max(0, at - of.length() - 1));
@@ -159,19 +165,21 @@ final class Explanations {
       subject.unknown(
           RunbookError.REFERENCE_UNKNOWN,
           place,
-          "there is no parameter \"%s\"".formatted(field),
+          Text.of("parameter.unknown", field),
           field,
           subject.parameters(scope.frame()).stream().map(Parameter::name).toList(),
-          "parameters");
+          Text.of("known.parameters"));
       return;
     }
     subject.unknown(
         RunbookError.REFERENCE_UNKNOWN,
         place,
-        "\"%s\" has no field \"%s\"".formatted(of, field),
+        of.isEmpty()
+            ? Text.of("field.unknown-of-value", field)
+            : Text.of("field.unknown", of, field),
         field,
         fieldsOf(at),
-        "fields");
+        Text.of("known.fields"));
   }
 
   /** The fields of what stands before the dot; those of all types around where that is unclear. */

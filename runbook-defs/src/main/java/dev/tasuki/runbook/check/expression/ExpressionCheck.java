@@ -6,7 +6,9 @@ import dev.tasuki.runbook.expression.PhraseTexts;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.expression.TypedExpressions;
 import dev.tasuki.runbook.expression.TypedExpressions.Complaint;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.type.TypeText;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.yaml.LookAlikes;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
@@ -47,17 +49,18 @@ public final class ExpressionCheck {
           Problem.error(
               RunbookError.EXPRESSION_INVALID,
               scalar.place(),
-              "\"%s\" gives %s, expected true or false".formatted(key, type.get().word()));
+              Text.of(
+                  "condition.wrong-type", key, TypeText.of(type.get()), Text.of("expected.bool")));
       subject.add(problem.withHint(conditionHint(type.get())));
     }
   }
 
-  private String conditionHint(ValueType type) {
+  private Text conditionHint(ValueType type) {
     return switch (type) {
       case ValueType.Maybe _ -> open(scalar.text(), ".orValue(false)");
-      case ValueType.Text _ -> "compare it: … == \"…\"";
-      case ValueType.Int _, ValueType.Real _ -> "compare it: … > 0";
-      case ValueType.Listing _ -> "ask how many there are: size(…) > 0";
+      case ValueType.Text _ -> Text.of("condition.compare.hint", "… == \"…\"");
+      case ValueType.Int _, ValueType.Real _ -> Text.of("condition.compare.hint", "… > 0");
+      case ValueType.Listing _ -> Text.of("condition.count.hint");
       case ValueType.Bool _,
           ValueType.Span _,
           ValueType.Moment _,
@@ -65,17 +68,16 @@ public final class ExpressionCheck {
           ValueType.Dyn _,
           ValueType.Mapping _,
           ValueType.Structure _ ->
-          "compare it with what it has to be";
+          Text.of("condition.compare-with.hint");
     };
   }
 
   /** How to open what may be absent, and why it may be. */
-  String open(String expression, String how) {
+  Text open(String expression, String how) {
     return Absence.in(expression, scope.over(expression))
-            .map(Absence::reason)
-            .orElse("it may be absent")
-        + "; open it: "
-        + how;
+        .map(Absence::reason)
+        .orElse(Text.of("absent.value"))
+        .then(Text.of("absent.hint", how));
   }
 
   /** The scalar is CEL and nothing else, of any type; no secret. */
@@ -93,8 +95,8 @@ public final class ExpressionCheck {
       subject.error(
           RunbookError.TEMPLATE_INVALID,
           scalar.placeOf(scalar.text().indexOf("${"), 2),
-          "\"%s\" is an expression already, without \"${…}\"".formatted(key),
-          "remove \"${\" and \"}\"");
+          Text.of("expression.needless-template", key),
+          Text.of("expression.needless-template.hint"));
       return Optional.empty();
     }
     // The list of a loop is the one value that is not kept under a name.
@@ -144,12 +146,12 @@ public final class ExpressionCheck {
       exposed(code.offset(), code.text().length());
       return false;
     }
-    Optional<String> hint =
+    Optional<Text> hint =
         switch (type) {
-          case ValueType.Listing _ -> Optional.of("join it: .join(\", \")");
+          case ValueType.Listing _ -> Optional.of(Text.of("expression.join.hint"));
           case ValueType.Maybe _ -> Optional.of(open(code.text(), ".orValue(…)"));
-          case ValueType.Mapping _ -> Optional.of("name the entry that you mean");
-          case ValueType.Structure _ -> Optional.of("name the field that you mean");
+          case ValueType.Mapping _ -> Optional.of(Text.of("expression.entry.hint"));
+          case ValueType.Structure _ -> Optional.of(Text.of("expression.field.hint"));
           case ValueType.Text _,
               ValueType.Int _,
               ValueType.Real _,
@@ -165,7 +167,7 @@ public final class ExpressionCheck {
             subject.error(
                 RunbookError.EXPRESSION_INVALID,
                 scalar.placeOf(code.offset(), code.text().length()),
-                "\"%s\" is %s, which is no text".formatted(code.text().strip(), type.word()),
+                Text.of("expression.not-text", code.text().strip(), TypeText.of(type)),
                 next));
     return hint.isEmpty();
   }
@@ -174,9 +176,8 @@ public final class ExpressionCheck {
     subject.error(
         RunbookError.SECRET_EXPOSED,
         scalar.placeOf(offset, Math.max(1, length)),
-        "\"%s\" is a secret, which is not written anywhere but into an input that takes one"
-            .formatted(scalar.text().substring(offset, offset + length).strip()),
-        "pass it on as it is, \"${…}\" and nothing beside it, to an input of type secret");
+        Text.of("secret.written", scalar.text().substring(offset, offset + length).strip()),
+        Text.of("secret.pass.hint"));
   }
 
   /** {@code named}: it is a value of {@code set}, {@code keep} or {@code outputs}. */
@@ -188,16 +189,16 @@ public final class ExpressionCheck {
         subject.error(
             RunbookError.SECRET_EXPOSED,
             scalar.placeOf(offset + result.secretAt().getAsInt(), 1),
-            "an expression uses a secret, which only the action handler may see",
-            "pass it on as it is, \"${…}\" and nothing beside it, to an input of type secret");
+            Text.of("secret.in-expression"),
+            Text.of("secret.pass.hint"));
         return Optional.empty();
       }
       if (!named && result.tree().filter(tree -> tree.any(PhraseTexts::isTranslated)).isPresent()) {
         subject.error(
             RunbookError.EXPRESSION_INVALID,
             scalar.placeOf(offset, text.length()),
-            "translated(…) works only in \"set\", \"keep\" and \"outputs\"",
-            "give it a name with \"set\", and read that here");
+            Text.of("texts.words.misplaced"),
+            Text.of("texts.words.misplaced.hint"));
         return Optional.empty();
       }
       result
@@ -212,7 +213,7 @@ public final class ExpressionCheck {
       subject.error(
           RunbookError.EXPRESSION_INVALID,
           scalar.placeOf(offset + sign.get().at(), 1),
-          sign.get().name() + " stands here, which is no sign of an expression",
+          Text.of("sign.in-expression", sign.get().name()),
           sign.get().mend());
       return Optional.empty();
     }

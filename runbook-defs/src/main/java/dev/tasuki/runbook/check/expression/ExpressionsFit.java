@@ -10,7 +10,9 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parameter.ParameterReading;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.type.TypeText;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Listing;
@@ -99,9 +101,8 @@ public final class ExpressionsFit implements Rule {
                   subject.error(
                       RunbookError.EXPRESSION_INVALID,
                       subject.sources().place(block, "run"),
-                      "with these values the block \"%s\" cannot give \"%s\", which is \"%s\""
-                          .formatted(block.block(), name, value.text()),
-                      "an action in it answers something else here; give it other values");
+                      Text.of("block.output-unavailable", block.block(), name, value.text()),
+                      Text.of("block.output-unavailable.hint"));
                 }
               });
     }
@@ -137,10 +138,11 @@ public final class ExpressionsFit implements Rule {
                     Problem.error(
                         RunbookError.EXPRESSION_INVALID,
                         subject.sources().place(node.step(), "foreach", "in"),
-                        "\"in\" gives %s, expected a list".formatted(type.word()));
+                        Text.of("loop.not-a-list", TypeText.of(type)));
                 subject.add(
                     type instanceof ValueType.Maybe
-                        ? problem.withHint("it may be absent; open it: .orValue([])")
+                        ? problem.withHint(
+                            Text.of("absent.value").then(Text.of("absent.hint", ".orValue([])")))
                         : problem);
               });
     }
@@ -185,11 +187,16 @@ public final class ExpressionsFit implements Rule {
                     Problem.error(
                         RunbookError.EXPRESSION_INVALID,
                         scalar.get().place(),
-                        "\"%s\" of the field \"%s\" gives %s, expected %s"
-                            .formatted(key, field.parameter().name(), given.word(), type.word()));
+                        Text.of(
+                            "form.field-wrong-type",
+                            key,
+                            field.parameter().name(),
+                            TypeText.of(given),
+                            TypeText.of(type)));
                 subject.add(
                     given instanceof ValueType.Maybe
-                        ? problem.withHint("it may be absent; open it: .orValue(…)")
+                        ? problem.withHint(
+                            Text.of("absent.value").then(Text.of("absent.hint", ".orValue(…)")))
                         : problem);
               });
     }

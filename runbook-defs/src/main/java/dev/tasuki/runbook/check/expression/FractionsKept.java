@@ -2,6 +2,7 @@ package dev.tasuki.runbook.check.expression;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.ExpressionTree;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Optional;
@@ -28,19 +29,39 @@ final class FractionsKept implements ExpressionRule {
           call.function().matches("_[<>]=?_")
               && division(expression, types, arguments.get(1), 0).isPresent();
       if (twoShares) {
-        lost(expression, types, arguments.getFirst(), "compared");
+        lost(
+            expression,
+            types,
+            arguments.getFirst(),
+            Text.of("fraction.compared"),
+            Text.of("fraction.lost.hint"));
       }
       for (int i = 0; i < 2; i++) {
         if (types.of(arguments.get(1 - i)) instanceof ValueType.Real) {
-          lost(expression, types, arguments.get(i), "compared");
+          lost(
+              expression,
+              types,
+              arguments.get(i),
+              Text.of("fraction.compared"),
+              Text.of("fraction.lost.hint"));
         }
       }
     } else if (call.function().equals("double")) {
-      lost(expression, types, arguments.getFirst(), "made a double");
+      lost(
+          expression,
+          types,
+          arguments.getFirst(),
+          Text.of("fraction.double"),
+          Text.of("fraction.lost.hint"));
     } else if (call.function().equals("_*_") && call.type() instanceof ValueType.Int) {
       for (int i = 0; i < 2; i++) {
         if (!roundsDown(arguments.get(i), arguments.get(1 - i))) {
-          lost(expression, types, arguments.get(i), "multiplied");
+          lost(
+              expression,
+              types,
+              arguments.get(i),
+              Text.of("fraction.multiplied"),
+              Text.of("fraction.multiply.hint"));
         }
       }
     }
@@ -60,18 +81,19 @@ final class FractionsKept implements ExpressionRule {
   }
 
   private static void lost(
-      WrittenExpression expression, CloserTypes.Seen types, ExpressionTree operand, String then) {
+      WrittenExpression expression,
+      CloserTypes.Seen types,
+      ExpressionTree operand,
+      Text then,
+      Text hint) {
     division(expression, types, operand, 0)
         .ifPresent(
             at ->
                 expression.warning(
                     RunbookError.EXPRESSION_INVALID,
                     at,
-                    "whole numbers are divided, and 4 / 5 is then 0: the fraction is lost before it is "
-                        + then,
-                    then.equals("multiplied")
-                        ? "multiply first: a * 100 / b"
-                        : "write double(a) / double(b)"));
+                    Text.of("fraction.lost", "4 / 5", then),
+                    hint));
   }
 
   /** The part of this expression whose value is a fraction that was cut off. */

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.check.expression;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.ExpressionTree;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.function.Predicate;
 
@@ -16,8 +17,8 @@ final class OpenedListsIndexed implements ExpressionRule {
       expression.warning(
           RunbookError.EXPRESSION_INVALID,
           part,
-          "an index on a list that value() or optMap() has opened can fail in the run",
-          "write x.orValue([])[0] instead of x.value()[0]");
+          Text.of("opened-list.indexed"),
+          Text.of("opened-list.indexed.hint"));
     }
   }
 

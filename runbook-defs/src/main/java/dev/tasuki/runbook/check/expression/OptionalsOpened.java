@@ -2,6 +2,7 @@ package dev.tasuki.runbook.check.expression;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.ExpressionTree;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.Set;
 
@@ -43,8 +44,8 @@ final class OptionalsOpened implements ExpressionRule {
       expression.warning(
           RunbookError.EXPRESSION_INVALID,
           list,
-          "an item of this list may be absent, and then it cannot be joined",
-          "give a default where the list is written: .orValue(…)");
+          Text.of("absent.item"),
+          Text.of("absent.item.hint"));
     }
   }
 
@@ -58,9 +59,9 @@ final class OptionalsOpened implements ExpressionRule {
     expression.warning(
         RunbookError.EXPRESSION_INVALID,
         tree,
-        "%s may be absent: it was put into a map as an optional, and nothing says what counts then"
-            .formatted(name.isEmpty() ? "a value" : "\"" + name + "\""),
-        "give a default where the map is written, or here: %s.orValue(…)"
-            .formatted(name.isEmpty() ? "…" : name));
+        Text.of(
+            "absent.map",
+            name.isEmpty() ? Text.of("subject.value") : Text.of("subject.quoted", name)),
+        Text.of("absent.map.hint", (name.isEmpty() ? "…" : name) + ".orValue(…)"));
   }
 }

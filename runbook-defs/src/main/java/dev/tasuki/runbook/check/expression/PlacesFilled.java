@@ -3,6 +3,7 @@ package dev.tasuki.runbook.check.expression;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.ExpressionTree;
 import dev.tasuki.runbook.expression.PhraseTexts;
+import dev.tasuki.values.message.Text;
 
 /** A {@code fill} has a value for each place of its phrase. */
 final class PlacesFilled implements ExpressionRule {
@@ -16,8 +17,8 @@ final class PlacesFilled implements ExpressionRule {
         expression.warning(
             RunbookError.EXPRESSION_INVALID,
             first,
-            "fill has no value for %s".formatted(place),
-            "places are counted from 0");
+            Text.of("fill.value-missing", place),
+            Text.of("fill.value-missing.hint"));
       }
     }
   }

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.check.expression;
 import dev.tasuki.catalogue.answer.WholeObjects;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.ExpressionTree;
+import dev.tasuki.values.message.Text;
 
 /** Nothing reads {@code metadata.managedFields}: with {@code .?} that would fail silently. */
 final class RemovedFieldsUnread implements ExpressionRule {
@@ -15,8 +16,8 @@ final class RemovedFieldsUnread implements ExpressionRule {
       expression.warning(
           RunbookError.REFERENCE_UNKNOWN,
           field,
-          "every read removes \"metadata.managedFields\", so it is never there",
-          "read metadata.lastEdit.time and metadata.lastEdit.manager instead");
+          Text.of("custom-resource.field-removed"),
+          Text.of("custom-resource.field-removed.hint"));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.runbook.check.expression;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.ExpressionTree;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.Map;
 import java.util.Optional;
@@ -46,8 +47,10 @@ final class TextComparedAsText implements ExpressionRule {
         expression.warning(
             RunbookError.EXPRESSION_INVALID,
             call,
-            "this compares letters, not numbers: \"100\" comes before \"90\"",
-            "compare numbers: double(%s)".formatted(path(isNumber(left) ? right : left)));
+            Text.of("comparison.of-letters"),
+            Text.of(
+                "comparison.of-letters.hint",
+                "double(" + path(isNumber(left) ? right : left) + ")"));
       } else if (types.of(left) instanceof ValueType.Text) {
         ValueType other = types.of(right);
         boolean list = call.function().equals("@in") && other instanceof ValueType.Listing;
@@ -84,20 +87,16 @@ final class TextComparedAsText implements ExpressionRule {
     expression.warning(
         RunbookError.EXPRESSION_INVALID,
         call,
-        "\"%s\" is text%s: \"%s\" with %s %s"
-            .formatted(
-                path,
-                path.startsWith("alert.") ? why(path) : "",
-                sign,
-                word(type),
-                effect(expression, call)),
+        isText(path, effect(expression, call, sign, word(type))),
         hint(call, text, other, type, conversion.get()));
   }
 
-  private static String why(String path) {
-    return LABEL.matcher(path).matches()
-        ? ", as labels and annotations of alerts always are"
-        : ", as everything in an alert is";
+  private static Text isText(String path, Text effect) {
+    if (LABEL.matcher(path).matches()) {
+      return Text.of("comparison.of-label", path, effect);
+    }
+    return Text.of(
+        path.startsWith("alert.") ? "comparison.of-alert" : "comparison.of-text", path, effect);
   }
 
   /** The name in it, if it is no name itself. */
@@ -107,24 +106,23 @@ final class TextComparedAsText implements ExpressionRule {
         .orElse("…");
   }
 
-  private static String effect(WrittenExpression expression, ExpressionTree.Call call) {
-    String never =
-        switch (call.function()) {
-          case "_!=_" -> "always holds";
-          case "_+_", "_-_", "_*_", "_/_", "_%_" -> "has no value";
-          default -> "never holds";
-        };
-    return expression.scope().reader().isEmpty() && !call.function().equals("_!=_")
-        ? never + ", so that the trigger starts nothing"
-        : never;
+  private static Text effect(
+      WrittenExpression expression, ExpressionTree.Call call, String sign, Text other) {
+    boolean inTrigger = expression.scope().reader().isEmpty();
+    return switch (call.function()) {
+      case "_!=_" -> Text.of("comparison.always", sign, other);
+      case "_+_", "_-_", "_*_", "_/_", "_%_" ->
+          Text.of(inTrigger ? "comparison.none.trigger" : "comparison.none", sign, other);
+      default -> Text.of(inTrigger ? "comparison.never.trigger" : "comparison.never", sign, other);
+    };
   }
 
-  private static String word(ValueType type) {
+  private static Text word(ValueType type) {
     return switch (type) {
-      case ValueType.Bool _ -> "true or false";
-      case ValueType.Span _ -> "a duration";
-      case ValueType.Moment _ -> "a time";
-      default -> "a number";
+      case ValueType.Bool _ -> Text.of("expected.bool");
+      case ValueType.Span _ -> Text.of("expected.duration");
+      case ValueType.Moment _ -> Text.of("expected.time");
+      default -> Text.of("expected.number");
     };
   }
 
@@ -141,7 +139,7 @@ final class TextComparedAsText implements ExpressionRule {
     };
   }
 
-  private static String hint(
+  private static Text hint(
       ExpressionTree.Call call,
       ExpressionTree text,
       ExpressionTree other,
@@ -149,7 +147,7 @@ final class TextComparedAsText implements ExpressionRule {
       String conversion) {
     String path = text.path().orElse("…");
     if (type instanceof ValueType.Bool) {
-      return "compare it with text: %s == \"true\"".formatted(path);
+      return Text.of("comparison.with-text.hint", path + " == \"true\"");
     }
     String converted = "%s(%s)".formatted(conversion, path);
     if (other instanceof ExpressionTree.Constant constant) {
@@ -159,9 +157,9 @@ final class TextComparedAsText implements ExpressionRule {
               : constant.value().toString();
       String sign = SIGNS.getOrDefault(call.function(), "");
       return call.arguments().getFirst().equals(text)
-          ? "write %s %s %s".formatted(converted, sign, value)
-          : "write %s %s %s".formatted(value, sign, converted);
+          ? Text.of("comparison.convert.hint", converted, sign, value)
+          : Text.of("comparison.convert.hint", value, sign, converted);
     }
-    return "convert it: " + converted;
+    return Text.of("hint.convert-it", converted);
   }
 }

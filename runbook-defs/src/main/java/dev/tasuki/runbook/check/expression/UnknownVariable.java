@@ -7,6 +7,7 @@ import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.outline.StepVisibility;
 import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -32,45 +33,37 @@ public final class UnknownVariable {
   /** A variable that is not there at all, or not there in this place. */
   Problem problem(Place place, String name) {
     Problem problem =
-        Problem.error(
-            RunbookError.REFERENCE_UNKNOWN,
-            place,
-            "there is no variable \"%s\" here".formatted(name));
+        Problem.error(RunbookError.REFERENCE_UNKNOWN, place, Text.of("variable.unknown", name));
     return hint(name).map(problem::withHint).orElse(problem);
   }
 
-  private Optional<String> hint(String name) {
+  private Optional<Text> hint(String name) {
     return switch (name) {
-      case "alert" ->
-          Optional.of("only triggers see the alert; pass on what you need in a parameter");
-      case "result" ->
-          Optional.of("only \"keep\", \"until\", \"give-up\" and \"happened\" see the answer");
-      case "input" -> Optional.of("only the steps of an \"undo\" see the inputs of their step");
-      case "now" ->
-          Optional.of("inputs see no clock, so that a repeat is the same; freeze it by \"set\"");
+      case "alert" -> Optional.of(Text.of("variable.alert.hint"));
+      case "result" -> Optional.of(Text.of("variable.result.hint"));
+      case "input" -> Optional.of(Text.of("variable.input.hint"));
+      case "now" -> Optional.of(Text.of("variable.now.hint"));
       case "params", "steps", "state", "failure", "vars", "run", "target" ->
           Optional.of(
               scope.reader().isPresent()
-                  ? "\"temporary\" sees nothing but \"params\""
-                  : "a trigger sees nothing but \"alert\"");
+                  ? Text.of("variable.temporary.hint")
+                  : Text.of("variable.trigger.hint"));
       default -> {
         if (subject.parameters(scope.frame()).stream().anyMatch(p -> p.name().equals(name))) {
-          yield Optional.of("write \"params." + name + "\"");
+          yield Optional.of(Text.of("write.quoted", "params." + name));
         }
         if (subject.program().names().step(name, scope.frame()).isPresent()) {
-          yield Optional.of("write \"steps." + name + "\"");
+          yield Optional.of(Text.of("write.quoted", "steps." + name));
         }
         if (subject.program().names().variable(name, scope.frame()).isPresent()) {
-          yield Optional.of("write \"vars." + name + "\"");
+          yield Optional.of(Text.of("write.quoted", "vars." + name));
         }
         if (loopOf(name).isPresent()) {
-          yield Optional.of(
-              "only the steps of the loop \"%s\" see its item"
-                  .formatted(loopOf(name).get().name()));
+          yield Optional.of(Text.of("variable.item.hint", loopOf(name).get().name()));
         }
         List<String> known = new ArrayList<>(ROOTS);
         known.addAll(scope.items());
-        yield NearestName.hint(name, known, "variables");
+        yield NearestName.hint(name, known, Text.of("known.variables"));
       }
     };
   }
@@ -86,14 +79,12 @@ public final class UnknownVariable {
   Problem variable(Place place, String name) {
     Optional<PlacedStep> set = subject.program().names().variable(name, scope.frame());
     if (set.isPresent()) {
-      return unseen(place, "the variable \"%s\" is not set here".formatted(name), set.get());
+      return unseen(place, Text.of("variable.unset", name), set.get());
     }
     Problem problem =
-        Problem.error(
-            RunbookError.REFERENCE_UNKNOWN,
-            place,
-            "no step sets a variable \"%s\"".formatted(name));
-    return NearestName.hint(name, subject.program().names().variablesOf(scope.frame()), "variables")
+        Problem.error(RunbookError.REFERENCE_UNKNOWN, place, Text.of("variable.no-step", name));
+    return NearestName.hint(
+            name, subject.program().names().variablesOf(scope.frame()), Text.of("known.variables"))
         .map(problem::withHint)
         .orElse(problem);
   }
@@ -103,9 +94,9 @@ public final class UnknownVariable {
     Optional<PlacedStep> placed = subject.program().names().step(name, scope.frame());
     if (placed.isEmpty()) {
       Problem problem =
-          Problem.error(
-              RunbookError.REFERENCE_UNKNOWN, place, "there is no step \"%s\"".formatted(name));
-      return NearestName.hint(name, subject.program().names().stepsOf(scope.frame()), "steps")
+          Problem.error(RunbookError.REFERENCE_UNKNOWN, place, Text.of("step.unknown", name));
+      return NearestName.hint(
+              name, subject.program().names().stepsOf(scope.frame()), Text.of("known.steps"))
           .or(this::ofCaller)
           .map(problem::withHint)
           .orElse(problem);
@@ -115,53 +106,51 @@ public final class UnknownVariable {
       return Problem.error(
               RunbookError.REFERENCE_UNKNOWN,
               place,
-              "the step \"%s\" has no output; %s".formatted(name, why(placed.get().step())))
-          .withHint("whether it ran says \"state." + name + "\"");
+              Text.of("step.no-output", name, why(placed.get().step())))
+          .withHint(Text.of("step.no-output.hint", "state." + name));
     }
-    return unseen(place, "the step \"%s\" has not run here".formatted(name), placed.get());
+    return unseen(place, Text.of("step.not-run", name), placed.get());
   }
 
-  private Optional<String> ofCaller() {
+  private Optional<Text> ofCaller() {
     return subject.kind() == FileKind.RUNBOOK
         ? Optional.empty()
-        : Optional.of(
-            "a %s sees nothing of who uses it; pass it in a parameter"
-                .formatted(subject.kind().word()));
+        : Optional.of(Text.of("step.of-caller.hint", subject.kind().text()));
   }
 
-  private static String why(Step step) {
+  private static Text why(Step step) {
     return switch (step) {
-      case Step.Group _, Step.Parallel _, Step.Choose _ -> "read the steps inside it";
-      case Step.Set _ -> "what it sets is read as \"vars.NAME\"";
-      case Step.Block _ -> "its block declares no \"outputs\"";
+      case Step.Group _, Step.Parallel _, Step.Choose _ -> Text.of("step.output.inside");
+      case Step.Set _ -> Text.of("step.output.set");
+      case Step.Block _ -> Text.of("step.output.block");
 
-      case Step.Action _, Step.Run _, Step.Ask _, Step.Loop _ -> "it cannot be read here";
-      case Step.Leaf _ -> "this kind of step has none";
+      case Step.Action _, Step.Run _, Step.Ask _, Step.Loop _ -> Text.of("step.output.here");
+      case Step.Leaf _ -> Text.of("step.output.kind");
     };
   }
 
-  private Problem unseen(Place place, String message, PlacedStep placed) {
+  private Problem unseen(Place place, Text message, PlacedStep placed) {
     Problem problem = Problem.error(RunbookError.REFERENCE_UNKNOWN, place, message);
     StepVisibility visibility =
         scope.reader().map(reader -> reader.visibility(placed)).orElse(StepVisibility.HIDDEN);
     return switch (visibility) {
-      case BESIDE ->
-          problem.withHint("it stands in another branch of \"parallel\", which runs beside this");
+      case BESIDE -> problem.withHint(Text.of("step.in-other-branch.hint"));
       case HIDDEN -> problem.withHint(hidden(placed));
-      case LATER, SURE, MAYBE ->
-          problem.withHint("it stands later, or is this step; an expression reads earlier steps");
+      case LATER, SURE, MAYBE -> problem.withHint(Text.of("step.later.hint"));
     };
   }
 
-  private static String hidden(PlacedStep placed) {
+  private static Text hidden(PlacedStep placed) {
     for (PlacedStep around : placed.outwards()) {
       if (around != placed && around.step() instanceof Step.Loop loop) {
-        return "it stands in the loop \"%s\"; outside read its list: steps.%s.map(e, e.steps.%s)"
-            .formatted(loop.name(), loop.name(), placed.step().name());
+        return Text.of(
+            "step.in-loop.hint",
+            loop.name(),
+            "steps." + loop.name() + ".map(e, e.steps." + placed.step().name() + ")");
       }
     }
     return Outline.block(placed).isPresent()
-        ? "it stands in a block; outside read the block's \"outputs\""
-        : "it stands in an \"undo\" or \"finally\", which nothing else sees";
+        ? Text.of("step.in-block.hint")
+        : Text.of("step.in-undo.hint");
   }
 }

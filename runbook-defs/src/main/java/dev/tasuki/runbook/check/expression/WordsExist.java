@@ -2,6 +2,7 @@ package dev.tasuki.runbook.check.expression;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.expression.ExpressionTree;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import java.util.List;
 import java.util.Set;
@@ -42,10 +43,15 @@ final class WordsExist implements ExpressionRule {
         expression.warning(
             RunbookError.VALUE_OUT_OF_BOUNDS,
             one,
-            "%s is never \"%s\""
-                .formatted(value.path().map(path -> "\"" + path + "\"").orElse("this"), word),
-            NearestName.hint(word, words, "words")
-                .orElse("see what it can be in docs/reference/actions.md"));
+            Text.of(
+                "comparison.word-unknown",
+                value
+                    .path()
+                    .map(path -> Text.of("subject.quoted", path))
+                    .orElse(Text.of("subject.this")),
+                word),
+            NearestName.hint(word, words, Text.of("known.words"))
+                .orElse(Text.of("comparison.word-unknown.hint")));
       }
     }
   }

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.check.expression;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.expression.ExpressionTree;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.HashSet;
@@ -101,7 +102,7 @@ final class WrittenExpression {
   }
 
   /** A warning about a part; one for each place. */
-  void warning(RunbookError code, ExpressionTree part, String message, String hint) {
+  void warning(RunbookError code, ExpressionTree part, Text message, Text hint) {
     int from = part.offset();
     int length = 1;
     if (part instanceof ExpressionTree.Field field) {

@@ -6,6 +6,7 @@ import dev.tasuki.runbook.check.expression.Scope;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runbook.parameter.ParameterValues.Complaint;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.yaml.YamlNode;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.function.Function;
 final class GivenArguments {
   private final Subject subject;
   private final Scope scope;
-  private final String to;
+  private final Text to;
   private final List<Parameter> parameters;
   private final boolean filledIn;
 
@@ -26,7 +27,7 @@ final class GivenArguments {
    *
    * @param to as it is named in messages, such as {@code the runbook "api-restart"}
    */
-  GivenArguments(Subject subject, Scope scope, String to, List<Parameter> parameters) {
+  GivenArguments(Subject subject, Scope scope, Text to, List<Parameter> parameters) {
     this(subject, scope, to, parameters, false);
   }
 
@@ -36,7 +37,7 @@ final class GivenArguments {
    * @param filledIn whether users give what is missing, when they start it
    */
   GivenArguments(
-      Subject subject, Scope scope, String to, List<Parameter> parameters, boolean filledIn) {
+      Subject subject, Scope scope, Text to, List<Parameter> parameters, boolean filledIn) {
     this.subject = subject;
     this.scope = scope;
     this.to = to;
@@ -61,10 +62,10 @@ final class GivenArguments {
         subject.unknown(
             RunbookError.CHILD_INVALID,
             key.apply(name),
-            "%s has no parameter \"%s\"".formatted(to, name),
+            Text.of("argument.unknown", to, name),
             name,
             parameters.stream().map(Parameter::name).toList(),
-            "parameters");
+            Text.of("known.parameters"));
       }
     }
     for (Parameter parameter : parameters) {
@@ -72,12 +73,11 @@ final class GivenArguments {
         subject.error(
             RunbookError.CHILD_INVALID,
             place,
-            "%s needs the parameter \"%s\"%s"
-                .formatted(
-                    to,
-                    parameter.name(),
-                    parameter.description().map(text -> ": " + text).orElse("")),
-            "write \"with: { %s: … }\"".formatted(parameter.name()));
+            parameter
+                .description()
+                .map(what -> Text.of("argument.missing-described", to, parameter.name(), what))
+                .orElseGet(() -> Text.of("argument.missing", to, parameter.name())),
+            Text.of("write.with", parameter.name(), "…"));
       }
     }
   }

@@ -11,11 +11,13 @@ import dev.tasuki.runbook.check.expression.Scope;
 import dev.tasuki.runbook.check.expression.SecretTypes;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.MomentText;
+import dev.tasuki.values.type.TypeText;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.VisibleText;
 import dev.tasuki.values.yaml.TypedJson;
@@ -64,7 +66,7 @@ final class InputValue {
         } else if (type instanceof ValueType.Dyn) {
           list.items().forEach(item -> item(item, type));
         } else {
-          wrong(list, "a list", type);
+          wrong(list, Text.of("yaml.kind.list"), type);
         }
       }
       case Mapping map -> mapping(map, type);
@@ -77,8 +79,8 @@ final class InputValue {
       subject.warning(
           RunbookError.VALUE_WRONG_KIND,
           item.place(),
-          "this item of \"%s\" is nothing in YAML, and is left out".formatted(input.name()),
-          "if it is text, quote it: \"null\" or \"~\"; otherwise remove it");
+          Text.of("input.null-item", input.name()),
+          Text.of("input.null-item.hint"));
     }
     value(item, type);
   }
@@ -100,7 +102,7 @@ final class InputValue {
           ValueType.Secret _,
           ValueType.Listing _,
           ValueType.Maybe _ ->
-          wrong(map, "a mapping", type);
+          wrong(map, Text.of("yaml.kind.mapping"), type);
     }
   }
 
@@ -113,8 +115,8 @@ final class InputValue {
       subject.warning(
           RunbookError.VALUE_WRONG_KIND,
           entry.key().place(),
-          "\"%s\" has no value and is not sent, so it removes nothing".formatted(entry.name()),
-          "if it is text, quote it: \"null\" or \"~\"; otherwise remove it");
+          Text.of("input.null-entry", entry.name()),
+          Text.of("input.null-item.hint"));
     }
     value(entry.value(), type);
   }
@@ -128,10 +130,10 @@ final class InputValue {
         subject.unknown(
             RunbookError.INPUT_INVALID,
             entry.key().place(),
-            "\"%s\" of \"%s\" has no field \"%s\"".formatted(input.name(), action, entry.name()),
+            Text.of("input.field-unknown", input.name(), action, entry.name()),
             entry.name(),
             input.fields().stream().map(ContractSchema.Input::name).toList(),
-            "fields");
+            Text.of("known.fields"));
       }
     }
     for (ContractSchema.Input field : input.fields()) {
@@ -139,9 +141,13 @@ final class InputValue {
         subject.error(
             RunbookError.INPUT_INVALID,
             map.place(),
-            "\"%s\" of \"%s\" needs the field \"%s\": %s"
-                .formatted(input.name(), action, field.name(), field.description()),
-            "add \"" + field.name() + ": " + field.example() + "\"");
+            Text.of(
+                "input.field-missing",
+                input.name(),
+                action,
+                field.name(),
+                Text.unkeyed(field.description())),
+            Text.of("input.field-missing.hint", field.name(), field.example()));
       }
     }
   }
@@ -150,9 +156,10 @@ final class InputValue {
     subject.error(
         RunbookError.TEMPLATE_INVALID,
         place,
-        "the input \"%s\" takes no template: what it says decides what the action does"
-            .formatted(input.name()),
-        input.words().isEmpty() ? "write the value" : "write one of: " + words());
+        Text.of("input.takes-no-template", input.name()),
+        input.words().isEmpty()
+            ? Text.of("input.takes-no-template.hint")
+            : Text.of("write.one-of", words()));
   }
 
   private void scalar(Scalar scalar, ValueType type) {
@@ -178,8 +185,8 @@ final class InputValue {
     }
   }
 
-  private String named() {
-    return "the input \"" + input.name() + "\"";
+  private Text named() {
+    return Text.of("subject.input", input.name());
   }
 
   private void typed(Scalar scalar, ValueType given, ValueType type) {
@@ -188,8 +195,8 @@ final class InputValue {
         subject.error(
             RunbookError.INPUT_INVALID,
             scalar.place(),
-            "the input \"%s\" is required, but its value may be absent".formatted(input.name()),
-            "open it: .orValue(…)");
+            Text.of("input.may-be-absent", Text.of("subject.input", input.name())),
+            Text.of("absent.hint", ".orValue(…)"));
       } else {
         typed(scalar, maybe.of(), type);
       }
@@ -199,11 +206,14 @@ final class InputValue {
       subject.error(
           RunbookError.INPUT_INVALID,
           scalar.place(),
-          "the input \"%s\" takes a reference to a secret, and is given %s"
-              .formatted(input.name(), given.word()),
-          "declare what it comes from with \"type: secret\"");
+          Text.of(
+              "input.type-mismatch",
+              Text.of("subject.input", input.name()),
+              Text.of("expected.secret.given"),
+              TypeText.of(given)),
+          Text.of("secret.declare.hint"));
     } else if (!Assignable.to(given, type) && !isMomentAsText(given, type)) {
-      wrong(scalar, given.word(), type, Assignable.conversion(given, type));
+      wrong(scalar, TypeText.of(given), type, Assignable.conversion(given, type));
     }
   }
 
@@ -219,9 +229,8 @@ final class InputValue {
       subject.error(
           RunbookError.SECRET_EXPOSED,
           scalar.place(),
-          "the input \"%s\" of \"%s\" takes no secret: it would be shown and kept as it is"
-              .formatted(input.name(), action),
-          "only inputs of type secret take one, such as \"bearer\" of \"http.probe\"");
+          Text.of("input.takes-no-secret", input.name(), action),
+          Text.of("input.takes-no-secret.hint", "bearer", "http.probe"));
     }
   }
 
@@ -231,8 +240,7 @@ final class InputValue {
           subject.error(
               RunbookError.SECRET_EXPOSED,
               scalar.place(),
-              "the input \"%s\" takes a reference to a secret, \"secret:provider/name\""
-                  .formatted(input.name()));
+              Text.of("input.secret.literal", input.name()));
       case ValueType.Text _, ValueType.Secret _ -> limits(scalar, type, text);
       case ValueType.Int _ when scalar.value() instanceof Long n -> limits(scalar, type, n);
       case ValueType.Real _ when scalar.value() instanceof Number n -> limits(scalar, type, n);
@@ -245,7 +253,7 @@ final class InputValue {
               DurationText.complaint(input.name(), text));
       case ValueType.Moment _ when MomentText.parse(text).isPresent() -> {}
       case ValueType.Moment _ ->
-          wrong(scalar, "\"" + text + "\"", type, Optional.of(MomentText.mend(text)));
+          wrong(scalar, Text.of("subject.quoted", text), type, Optional.of(MomentText.mend(text)));
       case ValueType.Dyn _ -> letters(scalar);
       case ValueType.Maybe maybe -> literal(scalar, text, maybe.of());
       case ValueType.Int _,
@@ -264,8 +272,8 @@ final class InputValue {
       subject.warning(
           RunbookError.VALUE_WRONG_KIND,
           scalar.place(),
-          "\"%s\" is a number in YAML, and is sent as %s".formatted(scalar.text(), number),
-          "if it is text, quote it: \"%s\"".formatted(scalar.text()));
+          Text.of("input.read-as-number", scalar.text(), number),
+          Text.of("input.read-as-number.hint", scalar.text()));
     }
   }
 
@@ -278,38 +286,36 @@ final class InputValue {
     }
   }
 
-  private Optional<String> hint(BrokenLimit broken, String text) {
+  private Optional<Text> hint(BrokenLimit broken, String text) {
     return switch (broken.kind()) {
-      case WORDS ->
-          NearestName.of(text, input.words()).map(word -> "did you mean \"" + word + "\"?");
+      case WORDS -> NearestName.of(text, input.words()).map(NearestName::proposal);
       case PATTERN ->
           Optional.of(
               text.endsWith("\n") && !text.strip().contains("\n")
                   ? PatternFit.withoutLineEnd()
-                  : "such as \"" + input.example() + "\"");
+                  : Text.of("input.example.hint", input.example()));
       case BOUNDS -> Optional.empty();
     };
   }
 
-  private void wrong(YamlNode value, String given, ValueType type) {
+  private void wrong(YamlNode value, Text given, ValueType type) {
     wrong(value, given, type, Optional.empty());
   }
 
-  private void wrong(YamlNode value, String given, ValueType type, Optional<String> hint) {
+  private void wrong(YamlNode value, Text given, ValueType type, Optional<Text> hint) {
     Problem problem =
         Problem.error(
             RunbookError.INPUT_INVALID,
             value.place(),
-            "the input \"%s\" of \"%s\" is %s, expected %s"
-                .formatted(input.name(), action, given, word(type)));
+            Text.of("input.wrong-kind", input.name(), action, given, word(type)));
     subject.add(hint.map(problem::withHint).orElse(problem));
   }
 
-  private static String word(ValueType type) {
+  private static Text word(ValueType type) {
     return switch (type) {
-      case ValueType.Bool _ -> "true or false";
-      case ValueType.Moment _ -> "a timestamp such as \"2026-11-22T09:00:00Z\"";
-      default -> type.word();
+      case ValueType.Bool _ -> Text.of("expected.bool");
+      case ValueType.Moment _ -> Text.of("expected.timestamp", "2026-11-22T09:00:00Z");
+      default -> TypeText.of(type);
     };
   }
 

@@ -11,6 +11,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parse.FileKind;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.yaml.YamlNode;
@@ -58,15 +59,22 @@ public final class InputsFit implements Rule {
 
     private void missing(ActionContract<?, ?> contract, Choice.Missing missing) {
       Optional<ContractSchema.Input> input = ContractSchema.of(contract).input(missing.input());
-      String what = input.map(found -> ": " + found.description()).orElse("");
-      Problem problem =
-          Problem.error(RunbookError.INPUT_INVALID, withPlace(), missing.message() + what);
+      Text message = input.map(this::needs).orElseGet(missing::text);
+      Problem problem = Problem.error(RunbookError.INPUT_INVALID, withPlace(), message);
       subject.add(
           missing
-              .hint()
+              .hintText()
               .or(() -> input.map(OneCall::write))
               .map(problem::withHint)
               .orElse(problem));
+    }
+
+    private Text needs(ContractSchema.Input input) {
+      return Text.of(
+          "action.input-missing-described",
+          action,
+          input.name(),
+          Text.unkeyed(input.description()));
     }
 
     private void unknown(ActionContract<?, ?> contract, Choice.Unknown unknown) {
@@ -84,8 +92,8 @@ public final class InputsFit implements Rule {
                   .flatMap(text -> CallersValue.place(subject, node, text.text()))
                   .orElseGet(
                       () -> subject.sources().place(node.step(), path("with", unknown.input()))),
-              unknown.message());
-      subject.add(unknown.hint().map(problem::withHint).orElse(problem));
+              unknown.text());
+      subject.add(unknown.hintText().map(problem::withHint).orElse(problem));
     }
 
     /** Where only a constant says what the action does. */
@@ -127,20 +135,15 @@ public final class InputsFit implements Rule {
           subject.unknown(
               RunbookError.INPUT_INVALID,
               subject.sources().keyPlace(node.step(), path("with", name)),
-              "the action \"%s\" has no input \"%s\"".formatted(action, name),
+              Text.of("action.input-unknown", action, name),
               name,
               schema.inputs().stream().map(ContractSchema.Input::name).toList(),
-              "inputs");
+              Text.of("known.inputs"));
         }
       }
       for (ContractSchema.Input input : schema.inputs()) {
         if (input.required() && !with.containsKey(input.name())) {
-          subject.error(
-              RunbookError.INPUT_INVALID,
-              withPlace(),
-              "the action \"%s\" needs the input \"%s\": %s"
-                  .formatted(action, input.name(), input.description()),
-              write(input));
+          subject.error(RunbookError.INPUT_INVALID, withPlace(), needs(input), write(input));
         }
       }
     }
@@ -160,14 +163,13 @@ public final class InputsFit implements Rule {
         subject.error(
             RunbookError.INPUT_INVALID,
             CallersValue.place(subject, node, written.text()).orElse(written.place()),
-            "the input \"%s\" is \"%s\", expected one of: %s"
-                .formatted(input.name(), given, String.join(", ", input.words())));
+            Text.of("input.not-one-of", input.name(), given, String.join(", ", input.words())));
       }
     }
 
-    private static String write(ContractSchema.Input input) {
+    private static Text write(ContractSchema.Input input) {
       String example = input.example().isEmpty() ? "…" : input.example();
-      return "write \"with: { " + input.name() + ": " + example + " }\"";
+      return Text.of("write.with", input.name(), example);
     }
 
     private Place withPlace() {

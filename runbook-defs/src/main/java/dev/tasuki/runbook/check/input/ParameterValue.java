@@ -11,7 +11,9 @@ import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.parameter.ParameterReading;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
+import dev.tasuki.values.type.TypeText;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.yaml.TypedJson;
 import dev.tasuki.values.yaml.YamlNode;
@@ -52,8 +54,11 @@ final class ParameterValue {
       subject.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           value.place(),
-          "the parameter \"%s\" is \"%s\", expected %s"
-              .formatted(parameter.name(), shown(value), bad.expected()));
+          Text.of(
+              "value.unexpected",
+              Text.of("subject.parameter.quoted", parameter.name()),
+              shown(value),
+              bad.expected()));
     }
   }
 
@@ -77,7 +82,10 @@ final class ParameterValue {
           .forEach(
               pattern ->
                   new PatternFit(
-                          subject, scope, "the parameter \"" + parameter.name() + "\"", pattern)
+                          subject,
+                          scope,
+                          Text.of("subject.parameter.quoted", parameter.name()),
+                          pattern)
                       .check(scalar));
     }
   }
@@ -94,9 +102,8 @@ final class ParameterValue {
       subject.error(
           code,
           scalar.place(),
-          "the parameter \"%s\" is required, but its value may be absent"
-              .formatted(parameter.name()),
-          "open it: .orValue(…)");
+          Text.of("input.may-be-absent", Text.of("subject.parameter.quoted", parameter.name())),
+          Text.of("absent.hint", ".orValue(…)"));
       return;
     }
     ValueType plain = Assignable.plain(given);
@@ -108,8 +115,11 @@ final class ParameterValue {
         Problem.error(
             SecretTypes.in(plain) ? RunbookError.SECRET_EXPOSED : code,
             scalar.place(),
-            "the parameter \"%s\" takes %s, and is given %s"
-                .formatted(parameter.name(), taken.word(), plain.word()));
+            Text.of(
+                "input.type-mismatch",
+                Text.of("subject.parameter.quoted", parameter.name()),
+                TypeText.of(taken),
+                TypeText.of(plain)));
     subject.add(Assignable.conversion(plain, taken).map(problem::withHint).orElse(problem));
   }
 }

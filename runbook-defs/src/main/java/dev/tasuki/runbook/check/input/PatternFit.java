@@ -5,6 +5,7 @@ import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.check.expression.Scope;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.expression.TemplateText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.type.VisibleText;
 import dev.tasuki.values.type.WholeMatch;
@@ -18,7 +19,7 @@ final class PatternFit {
 
   private final Subject subject;
   private final Scope scope;
-  private final String what;
+  private final Text what;
   private final String pattern;
 
   /**
@@ -26,7 +27,7 @@ final class PatternFit {
    *
    * @param what it is, such as {@code the input "name"}
    */
-  PatternFit(Subject subject, Scope scope, String what, String pattern) {
+  PatternFit(Subject subject, Scope scope, Text what, String pattern) {
     this.subject = subject;
     this.scope = scope;
     this.what = what;
@@ -46,9 +47,8 @@ final class PatternFit {
               RunbookError.INPUT_INVALID,
               scalar.place(),
               lineEnd
-                  ? what + " ends with a line end, which it may not have"
-                  : "%s is \"%s\", which never matches %s, whatever the template gives"
-                      .formatted(what, VisibleText.of(scalar.text()), pattern));
+                  ? Text.of("input.line-end", what)
+                  : Text.of("input.never-matches", what, VisibleText.of(scalar.text()), pattern));
       subject.add(lineEnd ? problem.withHint(withoutLineEnd()) : problem);
       return;
     }
@@ -56,8 +56,8 @@ final class PatternFit {
   }
 
   /** How a block is written without the line end that YAML adds to it. */
-  static String withoutLineEnd() {
-    return "write the value in the line of its key, or begin the block with \"|-\" or \">-\"";
+  static Text withoutLineEnd() {
+    return Text.of("input.line-end.hint");
   }
 
   /** The parameter whose value alone decides the text. */
@@ -90,11 +90,11 @@ final class PatternFit {
           subject.warning(
               RunbookError.INPUT_INVALID,
               scalar.place(),
-              "%s is \"%s\" where the parameter \"%s\" is \"%s\"; that does not match %s"
-                  .formatted(what, whole, parameter.name(), text, pattern),
+              Text.of(
+                  "input.parameter-does-not-match", what, whole, parameter.name(), text, pattern),
               parameter.choices().isEmpty()
-                  ? "give \"%s\" another default".formatted(parameter.name())
-                  : "leave out this choice, or write it otherwise");
+                  ? Text.of("input.default.hint", parameter.name())
+                  : Text.of("input.choice.hint"));
           return;
         }
       }

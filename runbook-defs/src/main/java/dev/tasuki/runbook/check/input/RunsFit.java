@@ -13,6 +13,7 @@ import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.TemplateText;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parse.Sources;
+import dev.tasuki.values.message.Text;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public final class RunsFit implements Rule {
             given(
                 subject,
                 node,
-                "the block \"%s\"".formatted(block.block()),
+                Text.of("subject.block.quoted", block.block()),
                 block.parameters(),
                 false,
                 block.with(),
@@ -50,7 +51,7 @@ public final class RunsFit implements Rule {
                 given(
                     subject,
                     node,
-                    "the runbook \"%s\"".formatted(child.id()),
+                    Text.of("subject.runbook.quoted", child.id()),
                     child.parameters(),
                     run.mode().filter(mode -> mode == ChildMode.PROPOSE).isPresent(),
                     run.with(),
@@ -67,7 +68,7 @@ public final class RunsFit implements Rule {
                 given(
                     subject,
                     node,
-                    "the runbook \"%s\"".formatted(child.id()),
+                    Text.of("subject.runbook.quoted", child.id()),
                     child.parameters(),
                     true,
                     finish.with(),
@@ -86,7 +87,7 @@ public final class RunsFit implements Rule {
   private static void given(
       Subject subject,
       PlacedStep node,
-      String to,
+      Text to,
       List<Parameter> parameters,
       boolean filledIn,
       SortedMap<String, Object> with,
@@ -133,7 +134,7 @@ public final class RunsFit implements Rule {
                   new GivenArguments(
                           subject,
                           subject.scopes().ofInputs(node),
-                          "the guard \"%s\"".formatted(guard.id()),
+                          Text.of("subject.guard.quoted", guard.id()),
                           guard.parameters())
                       .check(
                           use.with(),

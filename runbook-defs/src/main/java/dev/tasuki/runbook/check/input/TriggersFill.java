@@ -10,6 +10,7 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.parameter.ParameterReading;
+import dev.tasuki.values.message.Text;
 
 /** A trigger says on which target, gives every required parameter, and nothing unknown. */
 public final class TriggersFill implements Rule {
@@ -26,7 +27,8 @@ public final class TriggersFill implements Rule {
         .ifPresent(scalar -> new ExpressionCheck(subject, scalar, scope).condition("when"));
     target(subject, trigger, scope);
     GivenArguments given =
-        new GivenArguments(subject, scope, "it", subject.definition().parameters());
+        new GivenArguments(
+            subject, scope, Text.of("subject.it"), subject.definition().parameters());
     for (String name : trigger.with().keySet()) {
       boolean known =
           given.checkValue(
@@ -43,9 +45,8 @@ public final class TriggersFill implements Rule {
         subject.error(
             RunbookError.TRIGGER_INCOMPLETE,
             subject.sources().place(trigger),
-            "the trigger does not give the required parameter \"%s\"".formatted(parameter.name()),
-            "add \"with: { %s: \"${alert.…}\" }\", or give the parameter a default"
-                .formatted(parameter.name()));
+            Text.of("trigger.parameter-missing", parameter.name()),
+            Text.of("trigger.parameter-missing.hint", parameter.name()));
       }
     }
   }
@@ -56,15 +57,15 @@ public final class TriggersFill implements Rule {
       subject.error(
           RunbookError.TRIGGER_INCOMPLETE,
           subject.sources().place(trigger),
-          "the trigger does not say on which %s".formatted(subject.definition().target().word()),
-          "add \"target: ${alert.labels.cluster}\"");
+          Text.of("trigger.target-missing", subject.definition().target().text()),
+          Text.of("trigger.target-missing.hint", "${alert.labels.cluster}"));
     }
     if (trigger.target().isPresent() && none) {
       subject.error(
           RunbookError.KEY_MISPLACED,
           subject.sources().keyPlace(trigger, "target"),
-          "the runbook has no target, so that a trigger cannot name one",
-          "remove it");
+          Text.of("trigger.no-target"),
+          Text.of("hint.remove-it"));
     }
     subject
         .sources()
@@ -73,7 +74,10 @@ public final class TriggersFill implements Rule {
             scalar -> {
               new ExpressionCheck(subject, scalar, scope).text();
               new PatternFit(
-                      subject, scope, "\"target\"", ParameterReading.pattern(ParameterType.CLUSTER))
+                      subject,
+                      scope,
+                      Text.of("subject.quoted", "target"),
+                      ParameterReading.pattern(ParameterType.CLUSTER))
                   .check(scalar);
             });
   }
@@ -82,9 +86,9 @@ public final class TriggersFill implements Rule {
     subject.unknown(
         RunbookError.REFERENCE_UNKNOWN,
         subject.sources().keyPlace(trigger, "with", name),
-        "there is no parameter \"%s\"".formatted(name),
+        Text.of("parameter.unknown", name),
         name,
         subject.definition().parameters().stream().map(Parameter::name).toList(),
-        "parameters");
+        Text.of("known.parameters"));
   }
 }

@@ -9,6 +9,7 @@ import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,9 +102,8 @@ public final class BranchesApart implements Rule {
                 subject.error(
                     RunbookError.BRANCHES_COLLIDE,
                     subject.sources().place(node.step(), "action"),
-                    "the steps \"%s\" and \"%s\" change the same thing in two branches that run at the same time"
-                        .formatted(other.step().name(), node.step().name()),
-                    "put the one after the other, in one branch"));
+                    Text.of("branches.same-object", other.step().name(), node.step().name()),
+                    Text.of("branches.same-object.hint")));
   }
 
   private static void lock(
@@ -114,9 +114,8 @@ public final class BranchesApart implements Rule {
                 subject.error(
                     RunbookError.BRANCHES_COLLIDE,
                     subject.sources().keyPlace(node.step(), "lock"),
-                    "two branches that run at the same time hold the same lock, \"%s\""
-                        .formatted(lock),
-                    "put the lock around the \"parallel\", or the one branch after the other"));
+                    Text.of("branches.same-lock", lock),
+                    Text.of("branches.same-lock.hint")));
   }
 
   /** An item of a loop in the one branch may be named as one in the other, and be another thing. */
@@ -131,10 +130,8 @@ public final class BranchesApart implements Rule {
         subject.error(
             RunbookError.BRANCHES_COLLIDE,
             subject.sources().place(action, "with"),
-            "the loop \"%s\" works on several items at once, and \"%s\" changes the same thing for each of them"
-                .formatted(loop.step().name(), node.step().name()),
-            "name the item in %s, or leave out \"at-most\""
-                .formatted(String.join(", ", named.keySet())));
+            Text.of("loop.same-object", loop.step().name(), node.step().name()),
+            Text.of("loop.same-object.hint", String.join(", ", named.keySet())));
       }
     }
   }

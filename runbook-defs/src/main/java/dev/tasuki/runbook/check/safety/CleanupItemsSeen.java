@@ -8,6 +8,7 @@ import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.check.expression.AnswersRead;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +45,7 @@ public final class CleanupItemsSeen implements Rule {
       if (!kept.isEmpty()) {
         if (!keptIsRead(subject, node, kept)) {
           String read = "steps.%s.%s".formatted(action.name(), kept.getFirst());
-          warn(
-              subject, action, left, kept.getFirst(), "look at " + read + " in an assert after it");
+          warn(subject, action, left, kept.getFirst(), Text.of("cleanup.read-kept.hint", read));
         }
       } else if (!seen(subject, action, facts, output)) {
         String read =
@@ -55,18 +55,22 @@ public final class CleanupItemsSeen implements Rule {
                     output.name(),
                     node.mayNotRun() ? ".orValue(%s)".formatted(list ? "[]" : "true") : "");
         String condition = list ? "size(" + read + ") == 0" : read;
-        warn(subject, action, left, output.name(), "add after it: - assert: " + condition);
+        warn(
+            subject,
+            action,
+            left,
+            output.name(),
+            Text.of("cleanup.add-assert.hint", "- assert: " + condition));
       }
     }
   }
 
   private static void warn(
-      Subject subject, Step.Action action, String left, String unread, String hint) {
+      Subject subject, Step.Action action, String left, String unread, Text hint) {
     subject.warning(
         RunbookError.UNUSED,
         subject.sources().place(action, "action"),
-        "%s, and the run still ends as done: nothing reads \"%s\" of the step \"%s\""
-            .formatted(left, unread, action.name()),
+        Text.of("cleanup.unread", Text.unkeyed(left), unread, action.name()),
         hint);
   }
 

@@ -7,6 +7,7 @@ import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Cover;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /** Guards and locks cover something: a warning where nothing inside would ever make them work. */
@@ -34,16 +35,16 @@ public final class CoversUsed implements Rule {
       subject.warning(
           RunbookError.UNUSED,
           subject.sources().keyPlace(part, "guards"),
-          "guards are not read in \"undo\" or \"finally\"",
-          "write a read and an \"assert\" before this step");
+          Text.of("guards.in-undo"),
+          Text.of("guards.in-undo.hint"));
     } else if (!cover.guards().isEmpty()
         && !childs
         && inside.stream().noneMatch(placed -> subject.risks(placed.step(), Risk.DISRUPTIVE))) {
       subject.warning(
           RunbookError.UNUSED,
           subject.sources().keyPlace(part, "guards"),
-          "nothing is guarded here: guards are read before steps of disruptive or higher, and there is none inside",
-          "remove \"guards\", or put them around such a step");
+          Text.of("guards.nothing-guarded"),
+          Text.of("guards.nothing-guarded.hint"));
     }
     if (!cover.allLocks().isEmpty()
         && !childs
@@ -51,8 +52,8 @@ public final class CoversUsed implements Rule {
       subject.warning(
           RunbookError.UNUSED,
           subject.sources().keyPlace(part, "lock"),
-          "the lock is never taken: nothing inside changes anything",
-          "remove \"lock\"");
+          Text.of("lock.never-taken"),
+          Text.of("lock.never-taken.hint"));
     }
   }
 }

@@ -8,6 +8,7 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -39,10 +40,14 @@ public final class DrainsCordoned implements Rule {
         subject.warning(
             RunbookError.STEP_UNREACHABLE,
             subject.sources().place(action, "action"),
-            "no step cordons the node before \"%s\" drains it: unless somebody else has, the drain is refused"
-                .formatted(action.name()),
-            "add before it: { id: cordon, action: %s, with: { node: \"%s\" } }"
-                .formatted(CORDON, String.valueOf(action.with().get(NODE))));
+            Text.of("drain.not-cordoned", action.name()),
+            Text.of(
+                "drain.not-cordoned.hint",
+                "{ id: cordon, action: "
+                    + CORDON
+                    + ", with: { node: \""
+                    + String.valueOf(action.with().get(NODE))
+                    + "\" } }"));
       }
     }
   }

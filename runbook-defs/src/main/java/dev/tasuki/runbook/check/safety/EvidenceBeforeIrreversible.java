@@ -7,6 +7,7 @@ import dev.tasuki.runbook.check.StepOrder;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,12 +28,9 @@ public final class EvidenceBeforeIrreversible implements Rule {
             unsure
                 .map(
                     placed ->
-                        "the step \"%s\" is irreversible, and \"%s\", which seals evidence before it, may not have run"
-                            .formatted(node.step().name(), placed.step().name()))
-                .orElse(
-                    "the step \"%s\" is irreversible, and nothing before it seals evidence"
-                        .formatted(node.step().name())),
-            "add \"evidence: TITLE\" to a read before it, without \"when\" or \"on-failure: continue\"");
+                        Text.of("evidence.may-not-run", node.step().name(), placed.step().name()))
+                .orElse(Text.of("evidence.missing", node.step().name())),
+            Text.of("evidence.missing.hint"));
       }
     }
   }

@@ -7,6 +7,7 @@ import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Locale;
@@ -45,8 +46,7 @@ public final class GapsSeen implements Rule {
       case "aws.metric", "prometheus.query" -> {
         if (NUMBERS.stream().anyMatch(answer::isUsed) && DATA.stream().noneMatch(answer::isUsed)) {
           answer.warn(
-              "without data the value is 0, and nothing reads \"found\" of the step \"%s\"",
-              "test \"found\" wherever the value is used, such as \"result.found && result.value < 1.0\"");
+              Text.of("answer.found-unread", action.name()), Text.of("answer.found-unread.hint"));
         }
       }
       case "aws.call" ->
@@ -58,8 +58,8 @@ public final class GapsSeen implements Rule {
               .ifPresent(
                   _ ->
                       answer.warn(
-                          "the list may be cut, and nothing reads \"truncated\" of the step \"%s\"",
-                          "read \"truncated\", or add \"complete: true\" to its inputs so that a cut list fails the step"));
+                          Text.of("answer.truncated-unread", action.name()),
+                          Text.of("answer.truncated-unread.hint")));
       default -> {}
     }
   }
@@ -110,12 +110,9 @@ public final class GapsSeen implements Rule {
           .anyMatch(entry -> subject.answersRead().has(kept, entry.getKey(), action.name()));
     }
 
-    void warn(String message, String hint) {
+    void warn(Text message, Text hint) {
       subject.warning(
-          RunbookError.UNUSED,
-          subject.sources().place(action, "action"),
-          message.replace("%s", action.name()),
-          hint);
+          RunbookError.UNUSED, subject.sources().place(action, "action"), message, hint);
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 
 /** A step of {@code disruptive} or higher has a gate, its own or one around it. */
 public final class GateAroundDisruption implements Rule {
@@ -19,11 +20,10 @@ public final class GateAroundDisruption implements Rule {
                   subject.error(
                       RunbookError.GATE_MISSING,
                       subject.sources().place(node.step(), "action"),
-                      "the step \"%s\" is %s and has no gate around it"
-                          .formatted(node.step().name(), risk.word()),
+                      Text.of("gate.missing", node.step().name(), risk.word()),
                       node.unwinding()
-                          ? "add \"gate: TEXT\" to the step or group that this \"undo\" or \"finally\" belongs to"
-                          : "add \"gate: TEXT\" to it, or to a group around it"));
+                          ? Text.of("gate.missing-in-undo.hint")
+                          : Text.of("gate.missing.hint")));
     }
   }
 }

@@ -8,6 +8,7 @@ import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.check.expression.Dependence;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
 /**
@@ -45,13 +46,15 @@ public final class GateTargetsKnown implements Rule {
                     subject.error(
                         RunbookError.GATE_TOO_EARLY,
                         subject.sources().place(action, "with", input.name()),
-                        "%s \"%s\" is only known after the step \"%s\", but the gate of \"%s\" opens before it"
-                            .formatted(
-                                input.target() ? "the target" : "for a dangerous change, the input",
-                                input.name(),
-                                step.step().name(),
-                                gate.step().name()),
-                        "move that step before the gate, or give this step a gate of its own"));
+                        Text.of(
+                            "gate.too-early",
+                            input.target()
+                                ? Text.of("subject.target")
+                                : Text.of("gate.early.input"),
+                            input.name(),
+                            step.step().name(),
+                            gate.step().name()),
+                        Text.of("gate.too-early.hint")));
       }
     }
   }

@@ -11,6 +11,7 @@ import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Gate;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.type.DurationText;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class GatesPassable implements Rule {
   /** A configured target, as far as policy looks at it. */
   private record Somewhere(String name, String environment, String owner) {}
 
-  private record Unpassable(Place place, String message, boolean everywhere) {}
+  private record Unpassable(Place place, Text message, boolean everywhere) {}
 
   @Override
   public void check(Subject subject) {
@@ -52,7 +53,7 @@ public final class GatesPassable implements Rule {
       check(subject, node, node.step().gate().orElseThrow()).ifPresent(found::add);
     }
     boolean stays = shipped && found.stream().filter(Unpassable::everywhere).count() < gated.size();
-    String hint = "add members to the group, or a rule under \"policy\" in tasuki.yml";
+    Text hint = Text.of("gate.nobody.hint");
     for (Unpassable gate : found) {
       if (gate.everywhere() && !stays) {
         subject.error(RunbookError.GATE_UNPASSABLE, gate.place(), gate.message(), hint);
@@ -78,24 +79,21 @@ public final class GatesPassable implements Rule {
       subject.warning(
           RunbookError.GATE_UNPASSABLE,
           place,
-          "the gate of \"%s\" asks @owner, and a run without a target has no owner"
-              .formatted(node.step().name()),
-          "give the runbook a target, or name a group under \"policy\" in tasuki.yml");
+          Text.of("gate.ownerless", node.step().name()),
+          Text.of("gate.ownerless.hint"));
     }
     List<Somewhere> targets = targets(subject.definition().target());
-    List<String> stuck = new ArrayList<>();
+    List<Text> stuck = new ArrayList<>();
     for (Somewhere target : targets) {
       rule(risk, target.environment())
           .ifPresentOrElse(
               rule -> people(subject, place, gate, rule, target, stuck),
-              () -> stuck.add(target.name() + ": no rule of the policy fits"));
+              () -> stuck.add(Text.of("gate.nobody.rule", target.name())));
     }
     if (stuck.isEmpty()) {
       return Optional.empty();
     }
-    String message =
-        "nobody can pass the gate of \"%s\" (%s) on %s"
-            .formatted(node.step().name(), risk.word(), String.join("; ", stuck));
+    Text message = Text.of("gate.nobody", node.step().name(), risk.word(), Text.sentences(stuck));
     return Optional.of(new Unpassable(place, message, stuck.size() == targets.size()));
   }
 
@@ -133,30 +131,31 @@ public final class GatesPassable implements Rule {
       Gate gate,
       TasukiConfiguration.Rule rule,
       Somewhere target,
-      List<String> stuck) {
+      List<Text> stuck) {
     SortedSet<String> members = new TreeSet<>();
     rule.approvers().forEach(group -> members.addAll(members(group, target)));
     Optional<String> empty =
         rule.approvers().stream().filter(group -> members(group, target).isEmpty()).findFirst();
     if (rule.each() && empty.isPresent()) {
-      stuck.add("%s: nobody is in %s, which must approve".formatted(target.name(), empty.get()));
+      stuck.add(Text.of("gate.nobody.each", target.name(), empty.get()));
       return;
     }
     if (members.size() < rule.number()) {
       stuck.add(
-          "%s: %d of %s must approve, and there %s"
-              .formatted(
-                  target.name(),
-                  rule.number(),
-                  String.join(", ", rule.approvers()),
-                  members.size() == 1 ? "is 1 member" : "are " + members.size() + " members"));
+          Text.of(
+              "gate.nobody.number",
+              target.name(),
+              rule.number(),
+              String.join(", ", rule.approvers()),
+              members.size() == 1
+                  ? Text.of("gate.nobody.one")
+                  : Text.of("gate.nobody.many", members.size())));
     } else if (members.size() == rule.number()) {
       subject.warning(
           RunbookError.GATE_UNPASSABLE,
           place,
-          "on %s nobody can pass this gate if %s asks for the run: who asks does not approve"
-              .formatted(target.name(), members.first()),
-          "add somebody to " + String.join(", ", rule.approvers()));
+          Text.of("gate.needs-requester", target.name(), members.first()),
+          Text.of("gate.needs-requester.hint", String.join(", ", rule.approvers())));
     }
     gate.expires()
         .filter(expires -> expires.compareTo(rule.expires()) > 0)
@@ -165,12 +164,12 @@ public final class GatesPassable implements Rule {
                 subject.error(
                     RunbookError.VALUE_OUT_OF_BOUNDS,
                     place,
-                    "\"expires\" is %s, but policy lets a gate on %s wait for %s at most"
-                        .formatted(
-                            DurationText.write(expires),
-                            target.name(),
-                            DurationText.write(rule.expires())),
-                    "shorten it, or leave it out"));
+                    Text.of(
+                        "gate.expires-too-late",
+                        DurationText.write(expires),
+                        target.name(),
+                        DurationText.write(rule.expires())),
+                    Text.of("gate.expires-too-late.hint")));
   }
 
   private List<String> members(String group, Somewhere target) {
@@ -190,10 +189,10 @@ public final class GatesPassable implements Rule {
         subject.unknown(
             RunbookError.GATE_UNPASSABLE,
             subject.sources().place(node.step(), "gate", "approvers", Integer.toString(i)),
-            "nobody is in the group \"%s\", of which an approval is asked".formatted(group),
+            Text.of("gate.group-empty", group),
             group,
             configuration.people().groups().keySet(),
-            "groups");
+            Text.of("known.groups"));
       }
     }
   }

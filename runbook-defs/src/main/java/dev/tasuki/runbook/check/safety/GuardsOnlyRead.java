@@ -8,6 +8,7 @@ import dev.tasuki.runbook.outline.Outline;
 import dev.tasuki.runbook.outline.PlacedStep;
 import dev.tasuki.runbook.parse.FileKind;
 import dev.tasuki.runbook.parse.StepKind;
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
 /** A guard changes nothing, so that it can be read again at any moment, and asserts something. */
@@ -26,8 +27,8 @@ public final class GuardsOnlyRead implements Rule {
       subject.error(
           RunbookError.GUARD_CHANGES,
           subject.sources().place(subject.definition()),
-          "the guard asserts nothing, so that it lets everything pass",
-          "add \"- assert: EXPR\" with a \"message\"");
+          Text.of("guard.no-assert"),
+          Text.of("guard.no-assert.hint"));
     }
   }
 
@@ -36,8 +37,8 @@ public final class GuardsOnlyRead implements Rule {
       subject.error(
           RunbookError.GUARD_CHANGES,
           subject.sources().place(action, "action"),
-          "a guard only reads, but \"%s\" changes something".formatted(action.action()),
-          "move it into the runbook, before what the guard covers");
+          Text.of("guard.changes", action.action()),
+          Text.of("guard.changes.hint"));
     }
     Optional<PlacedStep> block = Outline.block(node);
     if (block.isPresent() && !StepKind.readsOnly(node.step())) {
@@ -45,9 +46,8 @@ public final class GuardsOnlyRead implements Rule {
       subject.error(
           RunbookError.KEY_MISPLACED,
           subject.sources().place(run, "run"),
-          "a guard reads and asserts, but \"%s\" of the block \"%s\" does more"
-              .formatted(node.step().name(), run.block()),
-          "run a block that waits for nothing, asks nobody and changes nothing");
+          Text.of("guard.block-does-more", node.step().name(), run.block()),
+          Text.of("guard.block-does-more.hint"));
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 
 /** A step of {@code disruptive} or higher has a lock, its own or one around it. */
 public final class LockAroundDisruption implements Rule {
@@ -17,10 +18,11 @@ public final class LockAroundDisruption implements Rule {
         subject.error(
             RunbookError.LOCK_MISSING,
             subject.sources().place(node.step(), "action"),
-            "the step \"%s\" is %s and has no lock around it: two runs could do it at once"
-                .formatted(
-                    node.step().name(), subject.risk(node.step()).map(Risk::word).orElse("")),
-            "add \"lock: NAME\" to it, to a group around it, or at the top of the runbook");
+            Text.of(
+                "lock.missing",
+                node.step().name(),
+                subject.risk(node.step()).map(Risk::word).orElse("")),
+            Text.of("lock.missing.hint"));
       }
     }
   }

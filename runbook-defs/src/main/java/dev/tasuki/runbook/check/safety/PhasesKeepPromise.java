@@ -6,6 +6,7 @@ import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.PhaseName;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import java.util.Set;
 
 /**
@@ -40,18 +41,16 @@ public final class PhasesKeepPromise implements Rule {
         subject.error(
             RunbookError.PHASE_BROKEN,
             subject.sources().place(node.step(), "action"),
-            "the step \"%s\" changes something in \"%s\", which promises not to"
-                .formatted(node.step().name(), node.phase().word()),
-            "move it to \"protect\" or \"act\"");
+            Text.of("phase.step-changes", node.step().name(), node.phase().word()),
+            Text.of("phase.step-changes.hint"));
       } else if (promises
           && node.step() instanceof Step.Run run
           && subject.program().childChanges(run)) {
         subject.error(
             RunbookError.PHASE_BROKEN,
             subject.sources().place(run, "run"),
-            "the runbook \"%s\" changes something, and \"%s\" promises not to"
-                .formatted(run.runbook().text(), node.phase().word()),
-            "move it to \"protect\" or \"act\", or run it with \"mode: diagnose\"");
+            Text.of("phase.runbook-changes", run.runbook().text(), node.phase().word()),
+            Text.of("phase.runbook-changes.hint"));
       }
     }
   }

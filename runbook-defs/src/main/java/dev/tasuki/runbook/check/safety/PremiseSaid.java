@@ -6,6 +6,7 @@ import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Trigger;
 import dev.tasuki.runbook.definition.TriggerStart;
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 
 /**
@@ -30,9 +31,8 @@ public final class PremiseSaid implements Rule {
     subject.warning(
         RunbookError.PREMISE_MISSING,
         subject.sources().place(alert.get()),
-        "an alert starts this runbook, and nothing checks after the approval whether the problem still exists",
-        "say what must still be true, such as premise: [ node-not-ready: { node:"
-            + " \"${params.node}\" } ]");
+        Text.of("premise.missing"),
+        Text.of("premise.missing.hint", "[ node-not-ready: { node: \"${params.node}\" } ]"));
   }
 
   private static boolean changes(Subject subject, Step step) {

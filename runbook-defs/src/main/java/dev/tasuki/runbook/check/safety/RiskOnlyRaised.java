@@ -6,6 +6,7 @@ import dev.tasuki.runbook.check.Rule;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 
 /** {@code risk} says more than the catalogue, never less. */
 public final class RiskOnlyRaised implements Rule {
@@ -23,15 +24,14 @@ public final class RiskOnlyRaised implements Rule {
       subject.warning(
           RunbookError.UNUSED,
           subject.sources().keyPlace(action, "risk"),
-          "\"risk\" says what the catalogue says of \"%s\" already".formatted(action.action()),
-          "remove it");
+          Text.of("risk.same", action.action()),
+          Text.of("hint.remove-it"));
     } else if (known.atLeast(written)) {
       subject.error(
           RunbookError.RISK_LOWERED,
           subject.sources().place(action, "risk"),
-          "\"risk\" is \"%s\", but the catalogue knows \"%s\" to be %s here"
-              .formatted(written.word(), action.action(), known.word()),
-          "\"risk\" may only raise what the catalogue says; remove it");
+          Text.of("risk.lower", written.word(), action.action(), known.word()),
+          Text.of("risk.lower.hint"));
     }
   }
 }

@@ -8,6 +8,7 @@ import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 
 /** Every change says how it is undone, or why it cannot be; inside an undo none is needed. */
 public final class UndoKnown implements Rule {
@@ -27,20 +28,20 @@ public final class UndoKnown implements Rule {
         subject.error(
             RunbookError.KEY_MISPLACED,
             subject.sources().keyPlace(action, "undo"),
-            "\"%s\" only reads: there is nothing to undo".formatted(action.action()),
-            "remove \"undo\"");
+            Text.of("undo.of-read", action.action()),
+            Text.of("undo.of-read.hint"));
       } else if (node.unwinding()) {
         subject.error(
             RunbookError.KEY_MISPLACED,
             subject.sources().keyPlace(action, "undo"),
-            "a step inside an \"undo\" has no \"undo\" of its own",
-            "remove it");
+            Text.of("undo.nested"),
+            Text.of("hint.remove-it"));
       } else if (action.undo().get() instanceof Undo.BySteps own && own.steps().isEmpty()) {
         subject.error(
             RunbookError.UNDO_MISSING,
             subject.sources().place(action, "undo"),
-            "the \"undo\" has no steps",
-            "write steps, or { none: WHY }");
+            Text.of("undo.empty"),
+            Text.of("undo.empty.hint"));
       }
       return;
     }
@@ -50,9 +51,8 @@ public final class UndoKnown implements Rule {
       subject.error(
           RunbookError.UNDO_MISSING,
           subject.sources().place(action, "action"),
-          "the step \"%s\" changes something, and neither it nor the catalogue says how to undo that"
-              .formatted(action.name()),
-          "add \"undo:\" with steps, or \"undo: { none: WHY }\"");
+          Text.of("undo.missing", action.name()),
+          Text.of("undo.missing.hint"));
     }
   }
 }

@@ -7,6 +7,7 @@ import dev.tasuki.runbook.check.StepOrder;
 import dev.tasuki.runbook.check.Subject;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.outline.PlacedStep;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Set;
 
@@ -41,8 +42,8 @@ public final class VerifyAfterDisruption implements Rule {
         subject.error(
             RunbookError.VERIFY_MISSING,
             subject.sources().place(node.step(), "action"),
-            "nothing waits for the effect of the step \"%s\"".formatted(node.step().name()),
-            "add a read with \"until\" and \"within\" after it");
+            Text.of("verify.missing", node.step().name()),
+            Text.of("verify.missing.hint"));
       }
     }
   }

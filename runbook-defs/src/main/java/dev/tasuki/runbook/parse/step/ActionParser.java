@@ -13,6 +13,7 @@ import dev.tasuki.runbook.definition.Until;
 import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Listing;
@@ -40,7 +41,7 @@ public final class ActionParser {
     SortedMap<String, Object> with = ValueParser.inputs(reader);
     Optional<Until> until = until(reader);
     SortedMap<String, Expression> keep =
-        ValueParser.expressions(file, reader.entries("keep"), "the output");
+        ValueParser.expressions(file, reader.entries("keep"), Text.of("subject.output"));
     Optional<Template> evidence = reader.text("evidence").map(Template::new);
     Optional<Template> timeout = reader.text("timeout").map(Template::new);
     Cover cover = new CoverParser(steps).cover(reader);
@@ -66,8 +67,7 @@ public final class ActionParser {
     Optional<String> condition = reader.text("until");
     if (condition.isEmpty()) {
       for (String key : WITH_UNTIL) {
-        file.misplaced(
-            reader, key, "\"%s\" says how to repeat and needs an \"until\"".formatted(key));
+        file.misplaced(reader, key, Text.of("until.missing", key));
       }
       return Optional.empty();
     }
@@ -112,8 +112,8 @@ public final class ActionParser {
       file.problems.error(
           RunbookError.KEY_MISSING,
           reader.keyPlace("until"),
-          "\"until\" has no \"within\": how long it may take at most",
-          "add \"within: 15m\"");
+          Text.of("until.without-within"),
+          Text.of("until.without-within.hint"));
     }
     return within.orElse("");
   }
@@ -132,7 +132,7 @@ public final class ActionParser {
   }
 
   private Optional<Undo> none(Mapping map) {
-    return MappingReader.of(map, "\"undo\"", file.problems)
+    return MappingReader.of(map, Text.of("subject.quoted", "undo"), file.problems)
         .flatMap(
             reader -> {
               Optional<String> why = reader.requireText("none");
@@ -145,8 +145,8 @@ public final class ActionParser {
     file.problems.error(
         RunbookError.VALUE_WRONG_KIND,
         node.place(),
-        "\"undo\" is %s, expected a list of steps or { none: WHY }".formatted(node.kind()),
-        "where nothing can be taken back, write: undo: { none: Why not. }");
+        Text.of("undo.wrong-kind", node.kind()),
+        Text.of("undo.wrong-kind.hint"));
     return Optional.empty();
   }
 }

@@ -8,6 +8,7 @@ import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode.Listing;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
@@ -34,23 +35,22 @@ public final class AskParser {
     List<Scalar> asked = reader.texts("who");
     asked.stream()
         .filter(one -> !ValueParser.isTemplate(one.text()))
-        .forEach(group -> ValueParser.checkGroup(file, group, "who is asked,"));
+        .forEach(group -> ValueParser.checkGroup(file, group, Text.of("subject.asked")));
     List<String> who = asked.stream().map(Scalar::text).toList();
     List<FormField> fields = new FormParser(file).fields(reader.entries("fields"));
     List<Template> checklist =
         reader.texts("checklist").stream().map(Scalar::text).map(Template::new).toList();
     Optional<Template> within = reader.text("within").map(Template::new);
     if (reader.find("within").isEmpty()) {
-      file.misplaced(
-          step, "on-timeout", "\"on-timeout\" of an \"ask\" needs a \"within\" in its mapping");
+      file.misplaced(step, "on-timeout", Text.of("ask.without-within"));
     }
     reader.done();
     if (written && who.isEmpty()) {
       file.problems.error(
           RunbookError.VALUE_OUT_OF_BOUNDS,
           reader.keyPlace("who"),
-          "\"who\" names no group, so that nobody can answer",
-          "write one or more groups: who: [\"@sre-oncall\"]");
+          Text.of("ask.nobody"),
+          Text.of("ask.nobody.hint"));
     }
     return new Step.Ask(
         head, new Template(text), who, fields, checklist, within, onTimeout.orElse(OnTimeout.HOLD));

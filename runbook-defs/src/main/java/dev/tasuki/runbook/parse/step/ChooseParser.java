@@ -5,6 +5,7 @@ import dev.tasuki.runbook.definition.Expression;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.parse.FileContext;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Listing;
@@ -28,20 +29,22 @@ public final class ChooseParser {
     List<Step.Case> cases =
         file.each(
             items,
-            item -> MappingReader.of(item, "the case", file.problems).map(one -> one(inside, one)));
+            item ->
+                MappingReader.of(item, Text.of("subject.case"), file.problems)
+                    .map(one -> one(inside, one)));
     if (items.isEmpty() && reader.find("choose").map(Listing.class::isInstance).orElse(true)) {
       file.problems.error(
           RunbookError.KEY_MISSING,
           reader.keyPlace("choose"),
-          "the \"choose\" has no cases",
-          "write a list of { when: EXPR, steps: [ … ] }");
+          Text.of("choose.empty"),
+          Text.of("choose.empty.hint"));
     }
     if (reader.find("otherwise").isEmpty()) {
       file.problems.error(
           RunbookError.KEY_MISSING,
           reader.keyPlace("choose"),
-          "the \"choose\" has no \"otherwise\" beside it: what is done if no case holds",
-          "where nothing is to be done, write \"otherwise: []\"");
+          Text.of("choose.without-otherwise"),
+          Text.of("choose.without-otherwise.hint"));
     }
     List<Step> otherwise = inside.steps(reader.list("otherwise"));
     Step.Group group = new GroupParser(steps).around(head, reader, otherwise);

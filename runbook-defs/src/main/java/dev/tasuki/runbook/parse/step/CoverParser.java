@@ -8,6 +8,7 @@ import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.NameRules;
 import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Entry;
@@ -69,7 +70,7 @@ public final class CoverParser {
         case Mapping _ -> {}
         case Listing _, YamlNode.Nothing _ ->
             file.problems.add(
-                MappingReader.wrongKind("a lock", item, "its name, or { everywhere: NAME }"));
+                MappingReader.wrongKind(Text.of("subject.a.lock"), item, Text.of("expected.lock")));
       }
     }
     return locks;
@@ -79,7 +80,7 @@ public final class CoverParser {
     List<Template> locks = new ArrayList<>();
     for (YamlNode item : written(reader)) {
       if (item instanceof Mapping) {
-        MappingReader.of(item, "the lock", file.problems)
+        MappingReader.of(item, Text.of("subject.lock"), file.problems)
             .ifPresent(
                 lock -> {
                   lock.requireText("everywhere").map(Template::new).ifPresent(locks::add);
@@ -97,7 +98,7 @@ public final class CoverParser {
   private Optional<GuardUse> guard(YamlNode item) {
     return switch (item) {
       case Scalar id -> {
-        NameRules.checkId(id, "the guard's id", file.problems);
+        NameRules.checkId(id, Text.of("subject.id.of", Text.of("word.guard")), file.problems);
         yield Optional.of(new GuardUse(id.text(), ValueParser.inputs(List.of())));
       }
       case Mapping map when map.entries().size() == 1 -> withParameters(map.entries().getFirst());
@@ -105,9 +106,8 @@ public final class CoverParser {
         file.problems.error(
             RunbookError.VALUE_WRONG_KIND,
             map.place(),
-            "a guard is its id, or its id and parameters; this one has %d keys"
-                .formatted(map.entries().size()),
-            "write one item per guard: - node-fleet: { atMost: 2 }");
+            Text.of("guard.several-keys", map.entries().size()),
+            Text.of("guard.several-keys.hint"));
         yield Optional.empty();
       }
       case Listing list -> wrong(list);
@@ -116,7 +116,7 @@ public final class CoverParser {
   }
 
   private Optional<GuardUse> withParameters(Entry entry) {
-    NameRules.checkId(entry.key(), "the guard's id", file.problems);
+    NameRules.checkId(entry.key(), Text.of("subject.id.of", Text.of("word.guard")), file.problems);
     return switch (entry.value()) {
       case Mapping parameters ->
           Optional.of(new GuardUse(entry.name(), ValueParser.inputs(parameters.entries())));
@@ -130,13 +130,15 @@ public final class CoverParser {
   private Optional<GuardUse> wrongParameters(Entry entry, YamlNode value) {
     file.problems.add(
         MappingReader.wrongKind(
-            "what the guard \"" + entry.name() + "\" is given", value, "a mapping of parameters"));
+            Text.of("subject.guard-arguments", entry.name()),
+            value,
+            Text.of("expected.parameters")));
     return Optional.empty();
   }
 
   private Optional<GuardUse> wrong(YamlNode item) {
     file.problems.add(
-        MappingReader.wrongKind("a guard", item, "its id, or { ID: { its parameters } }"));
+        MappingReader.wrongKind(Text.of("subject.a.guard"), item, Text.of("expected.guard")));
     return Optional.empty();
   }
 }

@@ -10,6 +10,7 @@ import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.NameRules;
 import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Entry;
@@ -40,10 +41,10 @@ public final class FlowParser {
       file.problems.error(
           RunbookError.KEY_MISSING,
           reader.keyPlace("set"),
-          "the \"set\" names no value",
-          "write set: { name: expression }");
+          Text.of("set.nothing"),
+          Text.of("set.nothing.hint"));
     }
-    return new Step.Set(head, ValueParser.expressions(file, entries, "the variable"));
+    return new Step.Set(head, ValueParser.expressions(file, entries, Text.of("subject.variable")));
   }
 
   public Optional<Step> assertion(Step.Head head, MappingReader reader) {
@@ -67,28 +68,19 @@ public final class FlowParser {
     SortedMap<String, Object> with = ValueParser.inputs(reader);
     Optional<Template> verified = reader.text("verified").map(Template::new);
     next.filter(id -> !ValueParser.isTemplate(id.text()))
-        .ifPresent(id -> NameRules.checkId(id, "the next runbook's id", file.problems));
+        .ifPresent(id -> NameRules.checkId(id, Text.of("subject.id.next"), file.problems));
     if (outcome.filter(word -> word != FinishOutcome.HANDED_OVER).isPresent()) {
-      file.misplaced(
-          reader,
-          "next",
-          "\"next\" proposes a runbook to responders, so it needs \"outcome: handed-over\"");
+      file.misplaced(reader, "next", Text.of("finish.next-needs-outcome"));
     }
     if (outcome.filter(word -> word != FinishOutcome.DONE).isPresent()) {
-      file.misplaced(
-          reader,
-          "verified",
-          "\"verified\" says whether a change has worked, so it needs \"outcome: done\"");
+      file.misplaced(reader, "verified", Text.of("finish.verified-needs-outcome"));
     }
     Optional<Template> fix = reader.text("fix").map(Template::new);
     if (next.isEmpty() && outcome.filter(word -> word != FinishOutcome.DONE).isPresent()) {
-      file.misplaced(
-          reader,
-          "fix",
-          "\"fix\" names what responders can start next, so it needs \"outcome: done\" or \"next\"");
+      file.misplaced(reader, "fix", Text.of("finish.fix-needs-outcome"));
     }
     if (reader.find("next").isEmpty()) {
-      file.misplaced(reader, "with", "\"with\" gives parameters to \"next\", which is not there");
+      file.misplaced(reader, "with", Text.of("finish.with-needs-next"));
     }
     reader.done();
     return outcome.map(

@@ -7,6 +7,7 @@ import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.NameRules;
 import dev.tasuki.runbook.parse.ParameterParser;
 import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Entry;
@@ -26,8 +27,8 @@ final class FormParser {
   List<FormField> fields(List<Entry> entries) {
     List<FormField> fields = new ArrayList<>();
     for (Entry entry : entries) {
-      NameRules.checkName(entry.key(), "the field", file.problems);
-      MappingReader.of(entry.value(), "the field " + entry.name(), file.problems)
+      NameRules.checkName(entry.key(), Text.of("subject.field"), file.problems);
+      MappingReader.of(entry.value(), Text.of("subject.field.named", entry.name()), file.problems)
           .flatMap(reader -> field(entry.name(), reader))
           .ifPresent(
               field -> {

@@ -6,6 +6,7 @@ import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
 import java.util.List;
@@ -22,7 +23,8 @@ final class GateParser {
   Optional<Gate> gate(MappingReader step) {
     Optional<YamlNode> node = step.find("gate");
     if (node.isPresent() && node.get() instanceof YamlNode.Mapping) {
-      return MappingReader.of(node.get(), "the gate", file.problems).map(this::mapping);
+      return MappingReader.of(node.get(), Text.of("subject.gate"), file.problems)
+          .map(this::mapping);
     }
     return step.text("gate")
         .map(ask -> new Gate(new Template(ask), List.of(), Optional.empty(), OnDenied.UNDO));
@@ -30,7 +32,8 @@ final class GateParser {
 
   private Gate mapping(MappingReader reader) {
     String ask = reader.requireText("ask").orElse("");
-    List<String> approvers = ValueParser.groups(file, reader, "approvers", "the approver");
+    List<String> approvers =
+        ValueParser.groups(file, reader, "approvers", Text.of("subject.approver"));
     Gate gate =
         new Gate(
             new Template(ask),

@@ -9,6 +9,7 @@ import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.NameRules;
 import dev.tasuki.runbook.parse.WrittenList;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
 import dev.tasuki.values.yaml.YamlNode.Listing;
@@ -34,25 +35,32 @@ public final class GroupParser {
   Step.Group around(Step.Head head, MappingReader reader, List<Step> inside) {
     Optional<Template> timeout = reader.text("timeout").map(Template::new);
     if (reader.find("timeout").isEmpty()) {
-      file.misplaced(reader, "on-timeout", "\"on-timeout\" of a group needs its \"timeout\"");
+      file.misplaced(reader, "on-timeout", Text.of("group.without-timeout"));
     }
     OnTimeout late = reader.word("on-timeout", Keywords.ON_TIMEOUT).orElse(OnTimeout.HOLD);
     return new Step.Group(head, inside, new CoverParser(steps).cover(reader), timeout, late);
   }
 
   public Step group(Step.Head head, MappingReader reader) {
-    return around(head, reader, inside(head, reader, "steps", "the group has no steps"));
+    return around(
+        head,
+        reader,
+        inside(head, reader, "steps", Text.of("group.empty", Text.of("subject.group"))));
   }
 
   public Step parallel(Step.Head head, MappingReader reader) {
-    List<Step> inside = inside(head, reader, "parallel", "the \"parallel\" has no branches");
+    List<Step> inside = inside(head, reader, "parallel", Text.of("parallel.empty"));
     Step.Group group = around(head, reader, inside);
     return new Step.Parallel(head, inside, group.cover(), group.timeout(), group.onTimeout());
   }
 
   public Optional<Step> loop(Step.Head head, MappingReader reader) {
     Optional<MappingReader> foreach = reader.mapping("foreach");
-    Step.Group group = around(head, reader, inside(head, reader, "steps", "the loop has no steps"));
+    Step.Group group =
+        around(
+            head,
+            reader,
+            inside(head, reader, "steps", Text.of("group.empty", Text.of("subject.loop"))));
     return foreach.flatMap(keys -> loop(group, keys));
   }
 
@@ -63,7 +71,8 @@ public final class GroupParser {
             : reader.requireText("in");
     Optional<Scalar> as = reader.requireScalar("as");
     boolean named =
-        as.filter(name -> NameRules.checkName(name, "the item", reader.problems())).isPresent();
+        as.filter(name -> NameRules.checkName(name, Text.of("subject.item"), reader.problems()))
+            .isPresent();
     int atMost = reader.whole("at-most", 1, MOST_AT_ONCE).orElse(1L).intValue();
     int max = reader.whole("max", 1, MOST_ITEMS).orElse((long) USUAL_ITEMS).intValue();
     int stopAfter = reader.whole("stop-after", 1, MOST_ITEMS).orElse(1L).intValue();
@@ -85,14 +94,11 @@ public final class GroupParser {
             group.onTimeout()));
   }
 
-  private List<Step> inside(Step.Head head, MappingReader reader, String key, String ifNone) {
+  private List<Step> inside(Step.Head head, MappingReader reader, String key, Text ifNone) {
     List<YamlNode> items = reader.list(key);
     if (items.isEmpty() && reader.find(key).map(Listing.class::isInstance).orElse(true)) {
       file.problems.error(
-          RunbookError.KEY_MISSING,
-          reader.keyPlace(key),
-          ifNone,
-          "write a list: each step begins with \"- \" on a line of its own");
+          RunbookError.KEY_MISSING, reader.keyPlace(key), ifNone, Text.of("group.empty.hint"));
     }
     return steps.inside(head).steps(items);
   }

@@ -8,6 +8,7 @@ import dev.tasuki.runbook.parse.FileContext;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.NameRules;
 import dev.tasuki.runbook.parse.ValueParser;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode.Scalar;
 import java.util.Optional;
@@ -42,14 +43,13 @@ public final class RunParser {
 
   private void checkId(Scalar id, Optional<ChildMode> mode) {
     if (!ValueParser.isTemplate(id.text())) {
-      NameRules.checkId(id, "the id", file.problems);
+      NameRules.checkId(id, Text.of("subject.id"), file.problems);
     } else if (mode.isEmpty() || mode.get() == ChildMode.EXECUTE) {
       file.problems.error(
           RunbookError.TEMPLATE_INVALID,
           id.place(),
-          "which runbook \"%s\" is, is known only when it runs; nobody can have checked it"
-              .formatted(id.text()),
-          "write its id, or add \"mode: propose\" (or \"diagnose\")");
+          Text.of("run.unchecked", id.text()),
+          Text.of("run.unchecked.hint"));
     }
   }
 }

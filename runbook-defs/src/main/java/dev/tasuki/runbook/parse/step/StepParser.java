@@ -11,6 +11,7 @@ import dev.tasuki.runbook.parse.ForeignKeys;
 import dev.tasuki.runbook.parse.Keywords;
 import dev.tasuki.runbook.parse.StepKey;
 import dev.tasuki.runbook.parse.StepKind;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -49,7 +50,7 @@ public final class StepParser {
     return file.each(
         items,
         item ->
-            MappingReader.of(item, "the step", file.problems)
+            MappingReader.of(item, Text.of("subject.step"), file.problems)
                 .flatMap(reader -> step((Mapping) item, reader)));
   }
 
@@ -80,15 +81,12 @@ public final class StepParser {
       file.problems.error(
           RunbookError.KEY_MISPLACED,
           key.key().place(),
-          "a guard has no \"%s\": it reads and asserts".formatted(kind.word()),
-          "a guard is made afresh before each disruptive step; keep it short");
+          Text.of("guard.step-not-allowed", kind.word()),
+          Text.of("guard.step-not-allowed.hint"));
     }
     for (StepKey other : StepKey.values()) {
       if (!other.inGuards()) {
-        file.misplaced(
-            reader,
-            other.word(),
-            "a step of a guard has no \"%s\": a guard reads and asserts".formatted(other.word()));
+        file.misplaced(reader, other.word(), Text.of("guard.key-not-allowed", other.word()));
       }
     }
   }
@@ -116,9 +114,8 @@ public final class StepParser {
       return Problem.error(
               RunbookError.STEP_KIND,
               kinds.get(1).key().place(),
-              "a step does one thing, this one has \"%s\" and \"%s\""
-                  .formatted(kinds.get(0).name(), kinds.get(1).name()))
-          .withHint("write two steps");
+              Text.of("step.two-kinds", kinds.get(0).name(), kinds.get(1).name()))
+          .withHint(Text.of("step.two-kinds.hint"));
     }
     Optional<Entry> alone =
         node.entries().stream()
@@ -133,23 +130,22 @@ public final class StepParser {
     return Problem.error(
             RunbookError.STEP_KIND,
             place,
-            "the step does nothing; expected one of the keys: "
-                + String.join(", ", StepKind.words()))
+            Text.of("step.no-kind", String.join(", ", StepKind.words())))
         .withHint(
             misspelled
                 .flatMap(entry -> NearestName.of(entry.name(), StepKind.words()))
-                .map(name -> "did you mean \"" + name + "\"?")
+                .map(NearestName::proposal)
                 .or(() -> alone.map(StepParser::beside))
-                .orElse("add \"action: NAME\" to it"));
+                .orElse(Text.of("step.no-kind.hint")));
   }
 
   private static boolean needsKind(StepKey key) {
     return key == StepKey.FOREACH || key == StepKey.OTHERWISE;
   }
 
-  private static String beside(Entry key) {
+  private static Text beside(Entry key) {
     StepKind kind = key.name().equals("foreach") ? StepKind.GROUP : StepKind.CHOOSE;
-    return "\"%s\" stands beside \"%s\"".formatted(key.name(), kind.word());
+    return Text.of("misplaced.with.hint", key.name(), kind.word());
   }
 
   /** An {@code assert} inherits nothing. */

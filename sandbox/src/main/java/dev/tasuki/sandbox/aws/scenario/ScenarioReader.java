@@ -13,6 +13,7 @@ import dev.tasuki.sandbox.aws.wire.WireOperation;
 import dev.tasuki.sandbox.aws.wire.WireShape;
 import dev.tasuki.sandbox.fake.Moment;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.MappingReader;
 import dev.tasuki.values.yaml.YamlNode;
@@ -63,7 +64,7 @@ final class ScenarioReader {
 
   private <T> Optional<T> mapping(
       YamlNode node, String what, Function<MappingReader, Optional<T>> read) {
-    return MappingReader.of(node, what, problems)
+    return MappingReader.of(node, Text.literal(what), problems)
         .flatMap(
             entry -> {
               Optional<T> result = read.apply(entry);
@@ -126,7 +127,7 @@ final class ScenarioReader {
                   problems.error(
                       RunbookError.KEY_MISPLACED,
                       entry.keyPlace("page-size"),
-                      words.text("pages", operation.fullName())));
+                      Text.literal(words.text("pages", operation.fullName()))));
     }
     if (entry.find("status").isPresent() || entry.find("message").isPresent()) {
       entry.require("error");
@@ -267,7 +268,7 @@ final class ScenarioReader {
                 problems.error(
                     RunbookError.NAME_INVALID,
                     name.place(),
-                    words.text("one.operation", name.text())));
+                    Text.literal(words.text("one.operation", name.text()))));
   }
 
   private Optional<String> resourceName(MappingReader entry, String key, ScenarioValues values) {
@@ -277,7 +278,9 @@ final class ScenarioReader {
             name -> {
               if (!name.text().matches("[^/]+/.+")) {
                 problems.error(
-                    RunbookError.NAME_INVALID, name.place(), words.text("resource", name.text()));
+                    RunbookError.NAME_INVALID,
+                    name.place(),
+                    Text.literal(words.text("resource", name.text())));
               }
               return values.read(key, name, Optional.empty()).asText();
             });
@@ -289,7 +292,7 @@ final class ScenarioReader {
       problems.error(
           RunbookError.KEY_MISPLACED,
           entry.keyPlace(given.get(1)),
-          words.text("both", given.get(0), given.get(1)));
+          Text.literal(words.text("both", given.get(0), given.get(1))));
     }
   }
 }

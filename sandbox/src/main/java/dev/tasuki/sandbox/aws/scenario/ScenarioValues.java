@@ -10,6 +10,7 @@ import dev.tasuki.sandbox.aws.wire.WireOperation;
 import dev.tasuki.sandbox.aws.wire.WireShape;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.NearestName;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
@@ -106,10 +107,10 @@ final class ScenarioValues {
   }
 
   void unknown(Place place, String message, String name, Collection<String> known) {
-    Problem problem = Problem.error(RunbookError.REFERENCE_UNKNOWN, place, message);
+    Problem problem = Problem.error(RunbookError.REFERENCE_UNKNOWN, place, Text.literal(message));
     problems.add(
         NearestName.of(name, known)
-            .map(near -> problem.withHint(words.text("nearest", near)))
+            .map(near -> problem.withHint(Text.literal(words.text("nearest", near))))
             .orElse(problem));
   }
 
@@ -150,6 +151,8 @@ final class ScenarioValues {
 
   private void wrongType(String name, YamlNode node, WireShape shape) {
     problems.error(
-        RunbookError.VALUE_WRONG_KIND, node.place(), words.text("type", name, shape.type()));
+        RunbookError.VALUE_WRONG_KIND,
+        node.place(),
+        Text.literal(words.text("type", name, shape.type())));
   }
 }

@@ -1,6 +1,5 @@
 package dev.tasuki.starter.slack.dialog;
 
-import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.ParameterType;
 import dev.tasuki.runbook.parameter.ParameterReading;
@@ -9,7 +8,6 @@ import dev.tasuki.slack.blockkit.Block;
 import dev.tasuki.slack.blockkit.InputElement;
 import dev.tasuki.slack.blockkit.InputElement.Option;
 import dev.tasuki.starter.text.ParameterText;
-import dev.tasuki.values.problem.ErrorText;
 import dev.tasuki.values.type.MomentText;
 import java.net.URL;
 import java.util.List;
@@ -69,10 +67,7 @@ final class ParameterFields {
         .complaints()
         .forEach(
             complaint ->
-                mistakes.put(
-                    idOf(complaint.parameter()),
-                    ErrorText.of(
-                        RunbookError.PARAMETER_INVALID, complaint.text(), visit.language())));
+                mistakes.put(idOf(complaint.parameter()), complaint.whole().in(visit.language())));
     return mistakes;
   }
 
