@@ -135,8 +135,7 @@ public final class Tasuki implements Runnable {
         yield told.code().number();
       }
       case RunbookException known -> {
-        String message =
-            ErrorText.of(known.error(), String.valueOf(known.getMessage()), terminal.language());
+        String message = ErrorText.of(known, terminal.language());
         terminal.complain("tasuki: " + known.error().id() + ": " + message);
         yield ExitCode.of(known.error()).number();
       }

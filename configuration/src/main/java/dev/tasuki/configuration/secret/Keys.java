@@ -7,6 +7,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.Signer;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.SignedAs;
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -36,10 +37,7 @@ public record Keys(
    */
   public Verifier verifier() {
     if (verifying.isEmpty()) {
-      throw new RunbookException(
-          RunbookError.KEY_UNUSABLE,
-          "tasuki.yml names no key under keys.verifying, and without one nothing that a starter"
-              + " signs can be checked; make keys with: tasuki keys new");
+      throw new RunbookException(RunbookError.KEY_UNUSABLE, Text.of("keys.no-verifying"));
     }
     return Verifier.of(verifying);
   }
@@ -53,11 +51,7 @@ public record Keys(
     Verifier verifier = verifier();
     Signing key =
         signing.orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.KEY_UNUSABLE,
-                    "tasuki.yml names no key under keys.signing, and a starter signs everything"
-                        + " that it starts; make one with: tasuki keys new"));
+            () -> new RunbookException(RunbookError.KEY_UNUSABLE, Text.of("keys.no-signing")));
     Signer signer = Signer.of(key.id(), secrets.find(key.key()));
     @SignedAs("KeyCheck")
     record KeyCheck() {}
@@ -65,12 +59,7 @@ public record Keys(
       var _ = verifier.verify(signer.sign(new KeyCheck()));
     } catch (RunbookException e) {
       throw new RunbookException(
-          RunbookError.KEY_UNUSABLE,
-          "the key that keys.signing names for \""
-              + key.id()
-              + "\" is not the private half of the one under keys.verifying; name the two that"
-              + " tasuki keys new made together",
-          e);
+          RunbookError.KEY_UNUSABLE, Text.of("keys.not-a-pair", key.id()), e);
     }
     return signer;
   }

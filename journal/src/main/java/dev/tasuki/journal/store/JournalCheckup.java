@@ -87,10 +87,7 @@ public final class JournalCheckup implements Checkup {
         outage
             .get()
             .map(why -> degraded(PART, why))
-            .orElseGet(
-                () ->
-                    Diagnosis.good(
-                        PART, Sentences.in("its key signs and its store can be read", language)));
+            .orElseGet(() -> Diagnosis.good(PART, Text.of("journal.healthy").in(language)));
     return spool
         .get()
         .map(
@@ -102,8 +99,6 @@ public final class JournalCheckup implements Checkup {
 
   private Diagnosis degraded(String part, String why) {
     return Diagnosis.degraded(
-        part,
-        Sentences.in(why, language),
-        Sentences.in("docs/operate/journal.md says how to fix it", language));
+        part, Sentences.in(why, language), Text.of("journal.unhealthy.hint").in(language));
   }
 }

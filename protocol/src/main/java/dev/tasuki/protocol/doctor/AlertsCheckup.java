@@ -42,7 +42,7 @@ public final class AlertsCheckup implements Checkup {
         return List.of(
             Diagnosis.degraded(
                 part(),
-                ErrorText.of(e.error(), String.valueOf(e.getMessage()), language),
+                ErrorText.of(e, language),
                 messages.text("alerts.mapping.fix", part() + ".mapping." + field.getKey())));
       }
     }
@@ -55,7 +55,7 @@ public final class AlertsCheckup implements Checkup {
         return List.of(
             Diagnosis.degraded(
                 part(),
-                ErrorText.of(e.error(), String.valueOf(e.getMessage()), language),
+                ErrorText.of(e, language),
                 messages.text("alerts.token.fix", integration.name())));
       }
     }

@@ -114,7 +114,7 @@ public final class Checkups {
     try {
       found.complete(checkup.look());
     } catch (RunbookException e) {
-      String message = ErrorText.of(e.error(), String.valueOf(e.getMessage()), language);
+      String message = ErrorText.of(e, language);
       Diagnosis failed = unseen(checkup, message + " (" + e.error().id() + ")");
       found.complete(List.of(CauseText.isTimeout(e) ? failed.afterTimeout() : failed));
     } catch (RuntimeException e) {

@@ -31,10 +31,7 @@ public record HistoryCheckup(Keys keys, Secrets secrets, Locale language) implem
               .orElseGet(() -> Diagnosis.leftOut(part(), messages.text("history.none"))));
     } catch (RunbookException e) {
       return List.of(
-          Diagnosis.broken(
-              part(),
-              ErrorText.of(e.error(), String.valueOf(e.getMessage()), language),
-              messages.text("history.unread.fix")));
+          Diagnosis.broken(part(), ErrorText.of(e, language), messages.text("history.unread.fix")));
     }
   }
 

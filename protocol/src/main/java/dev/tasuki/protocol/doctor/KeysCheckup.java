@@ -74,10 +74,7 @@ public final class KeysCheckup implements Checkup {
       if (e.error() != RunbookError.SECRET_UNRESOLVED) {
         throw e;
       }
-      return Diagnosis.broken(
-          SIGNING,
-          ErrorText.of(e.error(), String.valueOf(e.getMessage()), language),
-          messages.text("keys.unread.fix"));
+      return Diagnosis.broken(SIGNING, ErrorText.of(e, language), messages.text("keys.unread.fix"));
     }
   }
 }

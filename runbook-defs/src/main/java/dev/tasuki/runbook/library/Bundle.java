@@ -3,6 +3,7 @@ package dev.tasuki.runbook.library;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.SignedAs;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.yaml.SourceText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -47,20 +48,15 @@ public record Bundle(
       throw BundleFile.refused(otherFormat(format));
     }
     if (!COMMIT.matcher(commit).matches()) {
-      throw BundleFile.refused(
-          "\"%s\" is no commit; expected 4 to 64 letters, digits, dots, hyphens and underscores, such"
-                  .formatted(BundleFile.shown(commit))
-              + " as git rev-parse HEAD prints");
+      throw BundleFile.refused(Text.of("bundle.commit", BundleFile.shown(commit)));
     }
     if (!madeAt.equals(madeAt.truncatedTo(ChronoUnit.SECONDS))) {
-      throw BundleFile.refused("the bundle's \"madeAt\" is no whole second; pack it again");
+      throw BundleFile.refused(Text.of("bundle.wrong-time"));
     }
     bound(files);
     if (!digest.equals(Json.digest(files))) {
       throw BundleFile.refused(
-          "the bundle says that its digest is \"%s\", and that of its files is %s; a file was changed"
-                  .formatted(BundleFile.shown(digest), Json.digest(files))
-              + " after it was packed: take the bundle that was signed");
+          Text.of("bundle.digest", BundleFile.shown(digest), Json.digest(files)));
     }
   }
 
@@ -74,35 +70,28 @@ public record Bundle(
         FORMAT, commit, madeAt.truncatedTo(ChronoUnit.SECONDS), Json.digest(files), files);
   }
 
-  static String otherFormat(int format) {
-    return "the bundle has format %d, and this Tasuki reads format %d; pack it with this release"
-        .formatted(format, FORMAT);
+  static Text otherFormat(int format) {
+    return Text.of("bundle.format", format, FORMAT);
   }
 
   private static void bound(SortedMap<String, String> files) {
     if (files.isEmpty() || files.size() > MOST_FILES) {
-      throw BundleFile.refused(
-          "the bundle has %d files; expected 1 to %d".formatted(files.size(), MOST_FILES));
+      throw BundleFile.refused(Text.of("bundle.file-count", files.size(), MOST_FILES));
     }
     long bytes = 0;
     for (Map.Entry<String, String> file : files.entrySet()) {
       String path = file.getKey();
       if (path.length() > LONGEST_PATH || !PATH.matcher(path).matches()) {
-        throw BundleFile.refused(
-            "\"%s\" is no path of a bundled file; expected a relative one that leads nowhere outside,"
-                    .formatted(BundleFile.shown(path))
-                + " with slashes, ending in .yaml or .yml");
+        throw BundleFile.refused(Text.of("bundle.path", BundleFile.shown(path)));
       }
       int length = file.getValue().getBytes(StandardCharsets.UTF_8).length;
       if (length > SourceText.MAXIMUM_BYTES) {
-        throw BundleFile.refused("the bundled file \"%s\" is larger than 1 MiB".formatted(path));
+        throw BundleFile.refused(Text.of("bundle.file.large", path));
       }
       bytes += length;
     }
     if (bytes > LARGEST_BYTES) {
-      throw BundleFile.refused(
-          "the bundle's files have %d bytes; expected at most %d: pack fewer"
-              .formatted(bytes, LARGEST_BYTES));
+      throw BundleFile.refused(Text.of("bundle.large.files", bytes, LARGEST_BYTES));
     }
   }
 

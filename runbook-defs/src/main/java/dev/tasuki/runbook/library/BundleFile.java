@@ -10,6 +10,7 @@ import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,19 +68,14 @@ public final class BundleFile {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(LARGEST_BYTES + 1);
       if (bytes.length > LARGEST_BYTES) {
-        throw refused("the bundle \"%s\" is larger than %d bytes".formatted(file, LARGEST_BYTES));
+        throw refused(Text.of("bundle.large", file, LARGEST_BYTES));
       }
       return bytes;
     } catch (NoSuchFileException e) {
-      throw new RunbookException(
-          RunbookError.BUNDLE_REFUSED,
-          "there is no bundle \"%s\"; make one with: tasuki bundle".formatted(file),
-          e);
+      throw new RunbookException(RunbookError.BUNDLE_REFUSED, Text.of("bundle.not-found", file), e);
     } catch (IOException e) {
       throw new RunbookException(
-          RunbookError.BUNDLE_REFUSED,
-          "the bundle \"%s\" cannot be read (%s)".formatted(file, CauseText.ofFile(e)),
-          e);
+          RunbookError.BUNDLE_REFUSED, Text.of("bundle.unreadable", file, CauseText.ofFile(e)), e);
     }
   }
 
@@ -99,14 +95,11 @@ public final class BundleFile {
         throw known;
       }
       e.clearLocation();
-      throw new RunbookException(
-          RunbookError.BUNDLE_REFUSED, "the file is no bundle; make one with: tasuki bundle", e);
+      throw new RunbookException(RunbookError.BUNDLE_REFUSED, Text.of("bundle.not-a-bundle"), e);
     }
     if (!text.equals(Json.write(signed) + "\n")
         || !signed.signature().map(BundleFile::isCanonical).orElse(true)) {
-      throw refused(
-          "the bundle is not written as tasuki bundle writes it; it was changed after it was packed:"
-              + " take the one that was signed");
+      throw refused(Text.of("bundle.changed"));
     }
     return signed;
   }
@@ -120,11 +113,10 @@ public final class BundleFile {
     String signer = signer(signed);
     if (!reviewing.containsKey(signer)) {
       throw refused(
-          "the bundle is signed by the key \"%s\", and under keys.reviewing stand: %s; have it signed"
-                  .formatted(
-                      shown(signer),
-                      reviewing.isEmpty() ? "none" : String.join(", ", reviewing.keySet()))
-              + " by a reviewer, or add the key to tasuki.yml if it is one's");
+          Text.of(
+              "bundle.signer-unknown",
+              shown(signer),
+              reviewing.isEmpty() ? "none" : String.join(", ", reviewing.keySet())));
     }
     try {
       var _ = Verifier.of(new TreeMap<>(reviewing)).verify(signed);
@@ -133,19 +125,13 @@ public final class BundleFile {
         throw e;
       }
       throw new RunbookException(
-          RunbookError.BUNDLE_REFUSED,
-          "the signature of the bundle by the key \"%s\" does not fit what it stands under; take the"
-                  .formatted(signer)
-              + " bundle that was signed",
-          e);
+          RunbookError.BUNDLE_REFUSED, Text.of("bundle.signature", signer), e);
     }
   }
 
   /** The id of the key that it says it is signed by. */
   public static String signer(Signed<Bundle> signed) {
-    return signed
-        .keyId()
-        .orElseThrow(() -> refused("the bundle is not signed; sign it with: tasuki bundle"));
+    return signed.keyId().orElseThrow(() -> refused(Text.of("bundle.unsigned")));
   }
 
   /** Base64 has bits at its end that no decoder looks at. */
@@ -174,7 +160,7 @@ public final class BundleFile {
       whole &= content.isTextual();
     }
     if (!whole) {
-      throw refused("the file is no bundle; make one with: tasuki bundle");
+      throw refused(Text.of("bundle.not-a-bundle"));
     }
   }
 
@@ -182,8 +168,7 @@ public final class BundleFile {
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
-      throw new RunbookException(
-          RunbookError.BUNDLE_REFUSED, "the file is no bundle: it is no UTF-8 text", e);
+      throw new RunbookException(RunbookError.BUNDLE_REFUSED, Text.of("bundle.not-text"), e);
     }
   }
 
@@ -192,7 +177,7 @@ public final class BundleFile {
     return ShortText.of(line, SHOWN);
   }
 
-  static RunbookException refused(String why) {
+  static RunbookException refused(Text why) {
     return new RunbookException(RunbookError.BUNDLE_REFUSED, why);
   }
 }

@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.library;
 
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.yaml.SourceText;
 import java.io.File;
@@ -56,9 +57,7 @@ public record BundledFiles(SortedMap<String, SourceText> files) {
 
   private static void add(SortedMap<String, SourceText> files, String path, SourceText source) {
     if (files.putIfAbsent(path, source) != null) {
-      throw BundleFile.refused(
-          "two files would be \"%s\" in the bundle; name folders with different names"
-              .formatted(path));
+      throw BundleFile.refused(Text.of("bundle.same-path", path));
     }
   }
 
@@ -66,9 +65,7 @@ public record BundledFiles(SortedMap<String, SourceText> files) {
   private static void stayInside(Path folder, Path file) {
     try {
       if (!file.toRealPath().startsWith(folder.toRealPath())) {
-        throw BundleFile.refused(
-            "\"%s\" leads outside of the folder \"%s\"; put the file itself there"
-                .formatted(file, folder));
+        throw BundleFile.refused(Text.of("bundle.outside", file, folder));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -67,8 +67,7 @@ public final class DemoApplication {
     try {
       return application.command(arguments);
     } catch (RunbookException e) {
-      String message =
-          ErrorText.of(e.error(), String.valueOf(e.getMessage()), application.screen.language());
+      String message = ErrorText.of(e, application.screen.language());
       application.screen.line(e.error().id() + ": " + message);
       return switch (e.error().category()) {
         case USAGE -> 2;

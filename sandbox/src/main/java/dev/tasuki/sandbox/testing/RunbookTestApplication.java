@@ -11,7 +11,6 @@ import dev.tasuki.sandbox.testing.result.FileResult;
 import dev.tasuki.sandbox.testing.result.JunitReport;
 import dev.tasuki.sandbox.testing.result.RunbookTestJson;
 import dev.tasuki.sandbox.testing.result.RunbookTestText;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.TerminalLanguage;
 import java.io.Console;
 import java.io.IOException;
@@ -81,10 +80,7 @@ public final class RunbookTestApplication {
               out, text, live && !options.get().json(), options.get(), environment);
       return options.get().watch() ? application.watch(runners) : application.once(runners);
     } catch (RunbookException e) {
-      out.println(
-          e.error().id()
-              + ": "
-              + Sentences.in(String.valueOf(e.getMessage()), text.messages().language()));
+      out.println(e.error().id() + ": " + e.text().in(text.messages().language()));
       return e.error() == RunbookError.USAGE_WRONG ? 2 : 1;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -100,10 +96,7 @@ public final class RunbookTestApplication {
         var _ = once(runners);
       } catch (RunbookException e) {
         // A file that is being written may be gone or broken for a moment.
-        out.println(
-            e.error().id()
-                + ": "
-                + Sentences.in(String.valueOf(e.getMessage()), text.messages().language()));
+        out.println(e.error().id() + ": " + e.text().in(text.messages().language()));
       }
       out.println(text.messages().text("watching"));
       Optional<Path> changed = changes.await();

@@ -55,7 +55,7 @@ record AlertCoverage(AlertSources sources, Locale language) {
               Instant.now());
       alert = sources.named(post.sender().format()).read(delivery).alerts().getFirst();
     } catch (RunbookException e) {
-      return unreadable(post, Sentences.in(String.valueOf(e.getMessage()), language));
+      return unreadable(post, e.text().in(language));
     }
     TriedAlert tried = simulation.of(alert);
     List<TriggerResult> starts = tried.triggers().stream().filter(TriggerResult::starts).toList();

@@ -155,7 +155,7 @@ final class ReadinessPairs {
   }
 
   String words(RunbookException e) {
-    return ErrorText.of(e.error(), String.valueOf(e.getMessage()), texts.language());
+    return ErrorText.of(e, texts.language());
   }
 
   /**

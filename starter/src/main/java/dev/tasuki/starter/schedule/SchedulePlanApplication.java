@@ -118,8 +118,6 @@ public final class SchedulePlanApplication {
   }
 
   private static String words(RunbookException e, Messages texts) {
-    return e.error().id()
-        + ": "
-        + ErrorText.of(e.error(), String.valueOf(e.getMessage()), texts.language());
+    return e.error().id() + ": " + ErrorText.of(e, texts.language());
   }
 }

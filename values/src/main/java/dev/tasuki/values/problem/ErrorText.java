@@ -47,9 +47,7 @@ public final class ErrorText {
 
   /** Such errors are told in the words of problems. */
   private static boolean isAboutWhatIsWritten(RunbookError error) {
-    return error.category() == ErrorCategory.AUTHOR
-        || error == RunbookError.PARAMETER_INVALID
-        || error == RunbookError.BUNDLE_REFUSED;
+    return error.category() == ErrorCategory.AUTHOR || error == RunbookError.PARAMETER_INVALID;
   }
 
   /** In Japanese; in English what has none yet. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.Arrays;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -36,5 +38,16 @@ class ErrorTextTest {
                 "parameter pause is \"90\", expected a duration with its unit: \"90s\"",
                 Locale.JAPANESE))
         .isEqualTo("パラメーター pause が「90」になっています。期待する値: 単位付きの時間（例: 90s）");
+  }
+
+  @Test
+  void anExceptionWithAKeyNeedsNoMatching() {
+    RunbookException refused =
+        new RunbookException(RunbookError.BUNDLE_REFUSED, Text.of("bundle.not-found", "a. b"));
+
+    assertThat(ErrorText.of(refused, Locale.JAPANESE))
+        .contains("「a. b」")
+        .doesNotContain("there is");
+    assertThat(ErrorText.of(refused, Locale.ENGLISH)).isEqualTo(refused.getMessage());
   }
 }

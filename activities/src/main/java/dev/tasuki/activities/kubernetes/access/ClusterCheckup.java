@@ -86,7 +86,7 @@ public final class ClusterCheckup implements Checkup {
         throw e;
       }
       // A part of its own, so that a metric can tell it from a cluster that does not answer.
-      String why = ErrorText.of(e.error(), String.valueOf(e.getMessage()), messages.language());
+      String why = ErrorText.of(e, messages.language());
       return List.of(new Diagnosis(part() + ".kubeconfig", unseen(), why, Optional.empty()));
     }
     String address = reads.getMasterUrl().toString();

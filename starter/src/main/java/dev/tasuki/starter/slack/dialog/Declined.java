@@ -33,10 +33,7 @@ public final class Declined extends RuntimeException {
 
   /** Any other refusal, in the same form. */
   public static String markup(RunbookException refusal, Messages texts) {
-    String why =
-        refusal.text().isUnkeyed()
-            ? ErrorText.of(refusal.error(), refusal.text().english(), texts.language())
-            : refusal.text().in(texts.language());
+    String why = ErrorText.of(refusal, texts.language());
     return texts.text("refused", SlackText.lines(why, 2000), refusal.error().id());
   }
 
