@@ -264,12 +264,12 @@ public record TasukiConfiguration(
 
     /** The same without those who stand in. */
     public List<String> listedIn(Group group, Instant now) {
-      for (OnCallSchedule rota : duty.values()) {
-        if (group.name().equals(rota.group())) {
-          return rota.onDuty(now);
+      for (OnCallSchedule schedule : duty.values()) {
+        if (group.name().equals(schedule.group())) {
+          return schedule.onCall(now);
         }
-        if (group.name().equals(rota.backupGroup())) {
-          return rota.backup(now);
+        if (group.name().equals(schedule.backupGroup())) {
+          return schedule.backup(now);
         }
       }
       return group.members();

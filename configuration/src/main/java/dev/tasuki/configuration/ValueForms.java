@@ -42,7 +42,7 @@ public final class ValueForms {
 
   public static Optional<Instant> instant(Scalar value, Binder in) {
     return MomentText.parse(value.text())
-        .or(() -> in.isNo(value, Text.of("noun.moment"), MomentText.mend(value.text())));
+        .or(() -> in.isNo(value, Text.of("noun.moment"), MomentText.correction(value.text())));
   }
 
   public static Optional<String> url(Scalar value, Binder in) {

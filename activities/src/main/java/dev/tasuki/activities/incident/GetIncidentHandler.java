@@ -97,7 +97,7 @@ public record GetIncidentHandler(
                                     run.runbook(),
                                     ShortText.of(it.path(), 300),
                                     it.action(),
-                                    ReportedChange.leftover(run, it),
+                                    ReportedChange.cleanupItem(run, it),
                                     it.cleanUp().isPresent())))
             .toList();
     return all.subList(Math.max(0, all.size() - 100), all.size());

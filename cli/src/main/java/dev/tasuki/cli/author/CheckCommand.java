@@ -138,8 +138,9 @@ public final class CheckCommand extends OutputCommand {
                     .duty()
                     .values()
                     .forEach(
-                        rota ->
-                            rota.gapAhead(
+                        schedule ->
+                            schedule
+                                .gapAhead(
                                     terminal().clock().instant(), Place.ofFile(file.toString()))
                                 .ifPresent(problems::add)));
   }

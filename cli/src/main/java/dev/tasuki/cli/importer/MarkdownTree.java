@@ -57,7 +57,8 @@ final class MarkdownTree {
             .findFirst()
             .orElse("");
     lines =
-        mended(has ? front.group().replaceAll("[^\\n]", "") + text.substring(front.end()) : text);
+        corrected(
+            has ? front.group().replaceAll("[^\\n]", "") + text.substring(front.end()) : text);
     root =
         Parser.builder()
             .extensions(List.of(TablesExtension.create()))
@@ -75,24 +76,24 @@ final class MarkdownTree {
   }
 
   /** Full-width marks of headings, lists and fences; every line keeps its number. */
-  private static List<String> mended(String text) {
-    List<String> mended = new ArrayList<>();
+  private static List<String> corrected(String text) {
+    List<String> corrected = new ArrayList<>();
     boolean fenced = false;
     for (String line : text.lines().toList()) {
       Matcher heading = HEADING.matcher(line);
       Matcher item = ITEM.matcher(line);
       if (FENCE.matcher(line).matches()) {
         fenced = !fenced;
-        mended.add(narrow(line));
+        corrected.add(narrow(line));
       } else if (!fenced && heading.lookingAt()) {
-        mended.add(narrow(heading.group(1)) + " " + line.substring(heading.end()));
+        corrected.add(narrow(heading.group(1)) + " " + line.substring(heading.end()));
       } else if (!fenced && item.lookingAt()) {
-        mended.add(narrow(item.group(1)) + ". " + line.substring(item.end()));
+        corrected.add(narrow(item.group(1)) + ". " + line.substring(item.end()));
       } else {
-        mended.add(line);
+        corrected.add(line);
       }
     }
-    return mended;
+    return corrected;
   }
 
   private static String narrow(String text) {

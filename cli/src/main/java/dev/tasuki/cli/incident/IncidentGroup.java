@@ -20,7 +20,7 @@ import picocli.CommandLine.Model.CommandSpec;
       IncidentReadings.Summary.class,
       IncidentReadings.Log.class,
       IncidentLeading.Acknowledge.class,
-      IncidentLeading.News.class,
+      IncidentLeading.Update.class,
       IncidentLeading.Severity.class,
       IncidentLeading.Phase.class,
       IncidentLeading.HandOver.class,
@@ -36,13 +36,13 @@ import picocli.CommandLine.Model.CommandSpec;
       IncidentRecording.Reported.class,
       IncidentRecording.Waive.class,
       IncidentRecording.Settle.class,
-      IncidentRecording.Todo.class,
-      IncidentRecording.TodoTicket.class,
-      IncidentRecording.TodoDone.class,
+      IncidentRecording.ActionItem.class,
+      IncidentRecording.ActionItemTicket.class,
+      IncidentRecording.ActionItemDone.class,
       IncidentRecording.Field.class,
       IncidentReadings.Report.class,
       IncidentRecording.Sign.class,
-      IncidentReadings.Figures.class
+      IncidentReadings.Metrics.class
     })
 public final class IncidentGroup extends CommandGroup {
   /** Accepts the former names of subcommands. Help would list picocli's own aliases. */

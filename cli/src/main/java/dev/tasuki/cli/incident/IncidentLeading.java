@@ -29,7 +29,7 @@ final class IncidentLeading {
   @Command(
       name = "status-update",
       description = "Posts a status update, and restarts the time until the next is due.")
-  static final class News extends OneIncidentCommand {
+  static final class Update extends OneIncidentCommand {
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "TEXT", description = "The update.")
     List<String> words = new ArrayList<>();
 

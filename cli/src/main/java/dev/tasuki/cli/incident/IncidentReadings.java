@@ -164,7 +164,7 @@ final class IncidentReadings {
   @Command(
       name = "metrics",
       description = "Shows response times, runs by runbook and load by responder for a quarter.")
-  static final class Figures extends ServerCommand {
+  static final class Metrics extends ServerCommand {
     @Mixin Paper paper = new Paper();
 
     @Option(

@@ -156,7 +156,7 @@ final class IncidentRecording {
   }
 
   @Command(name = "action-item", description = "Adds an action item to prevent a recurrence.")
-  static final class Todo extends OneIncidentCommand {
+  static final class ActionItem extends OneIncidentCommand {
     @Parameters(
         index = "1..*",
         arity = "1..*",
@@ -188,7 +188,7 @@ final class IncidentRecording {
   }
 
   @Command(name = "action-item-ticket", description = "Sets the ticket of an action item.")
-  static final class TodoTicket extends OneIncidentCommand {
+  static final class ActionItemTicket extends OneIncidentCommand {
     @Parameters(index = "1", paramLabel = "NUMBER", description = "The number of the action item.")
     int number;
 
@@ -202,7 +202,7 @@ final class IncidentRecording {
   }
 
   @Command(name = "action-item-done", description = "Marks an action item as done.")
-  static final class TodoDone extends OneIncidentCommand {
+  static final class ActionItemDone extends OneIncidentCommand {
     @Parameters(index = "1", paramLabel = "NUMBER", description = "The number of the action item.")
     int number;
 

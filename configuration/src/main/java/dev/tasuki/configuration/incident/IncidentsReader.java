@@ -63,7 +63,10 @@ public final class IncidentsReader {
       Binder root, People people, SortedSet<String> drillTargets) {
     IncidentRules shipped =
         Optional.ofNullable(people.duty().get(ROTA))
-            .map(rota -> IncidentRules.calling(List.of(rota.group()), List.of(rota.backupGroup())))
+            .map(
+                schedule ->
+                    IncidentRules.calling(
+                        List.of(schedule.group()), List.of(schedule.backupGroup())))
             .orElse(IncidentRules.DEFAULT);
     SortedMap<IncidentSeverity, SeverityRule> rows =
         root.section("severities", in -> severities(in, shipped));

@@ -123,7 +123,7 @@ public record OnCallSchedule(
    * Who is first on call: by a takeover, a swap, PagerDuty, a term or the rotation. In a gap the
    * second, and without one the leader. Never nobody.
    */
-  public List<String> onDuty(Instant now) {
+  public List<String> onCall(Instant now) {
     LocalDate day = dayOf(now);
     return Stream.of(
             covering(outside.takeovers().reversed(), now).stream().limit(1).toList(),
@@ -139,7 +139,7 @@ public record OnCallSchedule(
 
   /** The second on call, and the leader. */
   public List<String> backup(Instant now) {
-    List<String> first = onDuty(now);
+    List<String> first = onCall(now);
     return Stream.concat(
             serving(shiftOf(dayOf(now)), true).stream().filter(who -> !first.contains(who)),
             Stream.of(leader))
@@ -154,11 +154,11 @@ public record OnCallSchedule(
     Stream<Instant> byShift =
         Stream.concat(outside.takeovers().stream(), outside.paged().stream())
             .flatMap(shift -> Stream.of(shift.from(), shift.until()));
-    List<String> first = onDuty(now);
+    List<String> first = onCall(now);
     return Stream.concat(byDay, byShift)
         .filter(at -> at.isAfter(now) && !at.isAfter(now.plus(LONGEST_TAKEOVER)))
         .sorted()
-        .filter(at -> !onDuty(at).equals(first))
+        .filter(at -> !onCall(at).equals(first))
         .findFirst();
   }
 
@@ -178,7 +178,7 @@ public record OnCallSchedule(
     if (pagerDuty.isEmpty() || settled) {
       return outside.unread();
     }
-    String instead = String.join(", ", onDuty(now));
+    String instead = String.join(", ", onCall(now));
     List<String> strangers = covering(outside.strangers(), now);
     Text gap =
         strangers.isEmpty()

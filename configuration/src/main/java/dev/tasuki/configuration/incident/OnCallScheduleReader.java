@@ -43,13 +43,13 @@ public final class OnCallScheduleReader {
   private static final int REST_DAYS = 28;
 
   /** An on-call schedule with the two groups that it makes. */
-  public record Read(OnCallSchedule rota, List<Group> groups) {}
+  public record Read(OnCallSchedule schedule, List<Group> groups) {}
 
   private record Written(Term term, Place place) {}
 
   private OnCallScheduleReader() {}
 
-  public static Read rota(String name, Binder in, ZoneId zone) {
+  public static Read schedule(String name, Binder in, ZoneId zone) {
     String leader = in.required("leader", Kind.MEMBER).orElse("");
     in.refuseEmpty("days", Text.of("on-call.no-day"), Text.of("worker.no-pool.hint", "[mon]"));
     boolean endless = in.has("rotation") || in.has("pagerduty");
@@ -63,7 +63,7 @@ public final class OnCallScheduleReader {
             .flatMap(Optional::stream)
             .toList();
     Set<LocalDate> swapped = new TreeSet<>();
-    OnCallSchedule rota =
+    OnCallSchedule schedule =
         new OnCallSchedule(
             name,
             leader,
@@ -90,23 +90,23 @@ public final class OnCallScheduleReader {
                 (who, _) -> (who.text().startsWith("@") ? Kind.GROUP : Kind.MEMBER).read(who, in)),
             OutsideShifts.NONE);
     if (!endless && terms.size() == in.yaml().list("terms").size()) {
-      days.stream().distinct().forEach(day -> gaps(rota, day, in));
+      days.stream().distinct().forEach(day -> gaps(schedule, day, in));
     }
-    terms.forEach(term -> inARow(term, rota, in));
-    in.references().declare(Kind.GROUP, rota.group());
-    in.references().declare(Kind.GROUP, rota.backupGroup());
+    terms.forEach(term -> inARow(term, schedule, in));
+    in.references().declare(Kind.GROUP, schedule.group());
+    in.references().declare(Kind.GROUP, schedule.backupGroup());
     return new Read(
-        rota,
+        schedule,
         List.of(
             new Group(
-                rota.group(),
-                rota.everybody(),
-                rota.backupGroup(),
+                schedule.group(),
+                schedule.everybody(),
+                schedule.backupGroup(),
                 in.value("pager", ValueForms.secret("pager")),
                 Optional.empty()),
             new Group(
-                rota.backupGroup(),
-                rota.everybody(),
+                schedule.backupGroup(),
+                schedule.everybody(),
                 in.value("escalates-to", Kind.GROUP).orElse(""),
                 in.value("backup-pager", ValueForms.secret("backup-pager")),
                 Optional.empty())));
@@ -201,9 +201,11 @@ public final class OnCallScheduleReader {
   }
 
   /** Terms are staggered, so each weekday is looked at from its own first term to its last. */
-  private static void gaps(OnCallSchedule rota, DayOfWeek day, Binder in) {
+  private static void gaps(OnCallSchedule schedule, DayOfWeek day, Binder in) {
     List<Term> terms =
-        rota.terms().stream().filter(term -> !term.second() && term.days().contains(day)).toList();
+        schedule.terms().stream()
+            .filter(term -> !term.second() && term.days().contains(day))
+            .toList();
     Place place = in.yaml().keyPlace("terms");
     String word = FreezesReader.word(day);
     Text hint = Text.of("on-call.gap.hint");
@@ -217,21 +219,21 @@ public final class OnCallScheduleReader {
     for (LocalDate one = first.with(TemporalAdjusters.nextOrSame(day));
         one.isBefore(until);
         one = one.plusWeeks(1)) {
-      if (!rota.isGap(one)) {
+      if (!schedule.isGap(one)) {
         continue;
       }
       LocalDate from = begun.orElse(one);
       LocalDate next = one.plusWeeks(1);
-      begun = Optional.of(from).filter(_ -> rota.isGap(next) && next.isBefore(until));
+      begun = Optional.of(from).filter(_ -> schedule.isGap(next) && next.isBefore(until));
       if (begun.isEmpty()) {
         warn(in, place, Text.of("on-call.gap-between", word, from, one), hint);
       }
     }
   }
 
-  private static void inARow(Written later, OnCallSchedule rota, Binder in) {
+  private static void inARow(Written later, OnCallSchedule schedule, Binder in) {
     Term term = later.term();
-    rota.terms().stream()
+    schedule.terms().stream()
         .filter(earlier -> earlier.who().equals(term.who()))
         .filter(earlier -> !earlier.until().isAfter(term.from()))
         .filter(earlier -> tooSoon(earlier, term))

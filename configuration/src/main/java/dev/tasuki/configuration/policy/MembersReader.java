@@ -64,10 +64,10 @@ public final class MembersReader {
             in.renamed("on-call", "duty"),
             Text.of("noun.on-call-schedule"),
             name -> Text.of("subject.on-call-schedule", name),
-            (name, rota) -> OnCallScheduleReader.rota(name, rota, zone))
+            (name, schedule) -> OnCallScheduleReader.schedule(name, schedule, zone))
         .forEach(
             (name, read) -> {
-              duty.put(name, read.rota());
+              duty.put(name, read.schedule());
               read.groups().forEach(group -> groups.put(group.name(), group));
             });
     return new People(

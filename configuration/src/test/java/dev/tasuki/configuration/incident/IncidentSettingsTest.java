@@ -80,16 +80,16 @@ class IncidentSettingsTest {
     return LocalDateTime.parse(time).atZone(ZoneId.of("Asia/Tokyo")).toInstant();
   }
 
-  private static List<String> onDuty(People people, String time) {
+  private static List<String> onCall(People people, String time) {
     return people.membersOf("@duty:incident", tokyo(time));
   }
 
   @Test
   void aShiftLastsUntilTheNextOneBeginsInTheZoneOfTheSchedule() throws IOException {
     People people = good(ROTA).people();
-    assertThat(onDuty(people, "2026-10-22T08:59")).containsExactly("ben");
-    assertThat(onDuty(people, "2026-10-22T09:00")).containsExactly("chie");
-    assertThat(onDuty(people, "2026-10-26T08:59")).containsExactly("chie");
+    assertThat(onCall(people, "2026-10-22T08:59")).containsExactly("ben");
+    assertThat(onCall(people, "2026-10-22T09:00")).containsExactly("chie");
+    assertThat(onCall(people, "2026-10-26T08:59")).containsExactly("chie");
     assertThat(people.groupsOf("ben", tokyo("2026-10-26T09:00"))).containsExactly("@duty:incident");
     assertThat(people.groupsOf("chie", tokyo("2026-10-26T09:00"))).isEmpty();
     assertThat(people.membersOf("@duty:incident:backup", tokyo("2026-10-26T09:00")))
@@ -99,17 +99,17 @@ class IncidentSettingsTest {
   @Test
   void swapsComeFirstAndBothServeWhereTermsOverlap() throws IOException {
     People people = good(ROTA).people();
-    assertThat(onDuty(people, "2026-11-08T12:00")).containsExactly("emi");
-    assertThat(onDuty(people, "2026-11-14T12:00")).containsExactly("chie");
-    assertThat(onDuty(people, "2026-11-15T12:00")).containsExactly("dai");
-    assertThat(onDuty(people, "2026-12-17T12:00")).containsExactly("chie", "dai");
+    assertThat(onCall(people, "2026-11-08T12:00")).containsExactly("emi");
+    assertThat(onCall(people, "2026-11-14T12:00")).containsExactly("chie");
+    assertThat(onCall(people, "2026-11-15T12:00")).containsExactly("dai");
+    assertThat(onCall(people, "2026-12-17T12:00")).containsExactly("chie", "dai");
   }
 
   @Test
   void inAGapTheSecondIsOnDutyAndThenTheLeader() throws IOException {
     People people = good(ROTA).people();
-    assertThat(onDuty(people, "2027-04-05T12:00")).containsExactly("emi");
-    assertThat(onDuty(people, "2027-04-06T12:00")).containsExactly("aiko");
+    assertThat(onCall(people, "2027-04-05T12:00")).containsExactly("emi");
+    assertThat(onCall(people, "2027-04-06T12:00")).containsExactly("aiko");
   }
 
   @Test

@@ -103,8 +103,8 @@ final class OnCallScheduleTest {
 
     assertThat(schedule.nextHandOver(begin.minusSeconds(1))).contains(begin);
     assertThat(schedule.nextHandOver(begin)).contains(end);
-    assertThat(schedule.onDuty(begin.plus(Duration.ofMinutes(45))))
-        .isEqualTo(schedule.onDuty(begin));
+    assertThat(schedule.onCall(begin.plus(Duration.ofMinutes(45))))
+        .isEqualTo(schedule.onCall(begin));
   }
 
   @ParameterizedTest
@@ -160,7 +160,7 @@ final class OnCallScheduleTest {
     OnCallSchedule schedule =
         schedule(people(PAGERDUTY, pagerDuty("ben@EXAMPLE.com", Optional.of("no answer"))));
 
-    assertThat(schedule.onDuty(TUESDAY)).containsExactly("ben");
+    assertThat(schedule.onCall(TUESDAY)).containsExactly("ben");
     assertThat(Text.inEnglish(schedule.problems(TUESDAY)))
         .singleElement()
         .asString()
@@ -173,7 +173,7 @@ final class OnCallScheduleTest {
     OnCallSchedule schedule =
         schedule(people(PAGERDUTY, pagerDuty("other@example.com", Optional.empty())));
 
-    assertThat(schedule.onDuty(TUESDAY)).containsExactly("aiko");
+    assertThat(schedule.onCall(TUESDAY)).containsExactly("aiko");
     assertThat(schedule.problems(TUESDAY).getFirst().english())
         .startsWith("PagerDuty has Ben Ito on call");
   }

@@ -7,6 +7,7 @@ import dev.tasuki.sandbox.scenario.ScenarioSandbox;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,7 +28,9 @@ final class ContainerScenariosIT {
   }
 
   static List<String> names() {
-    return ScenarioFiles.names().stream()
+    return Stream.of(
+            System.getProperty("tasuki.scenarios", String.join(",", ScenarioFiles.names()))
+                .split(","))
         .filter(name -> ScenarioFiles.read(name).containers())
         .toList();
   }

@@ -329,10 +329,11 @@ public record IncidentRun(
 
   /** Failed rollbacks are kept before all others, since closing depends on them. */
   private static List<RunView.Change> changes(RunView run) {
-    List<RunView.Change> debts =
+    List<RunView.Change> failedRollbacks =
         last(run.changes().stream().filter(it -> it.undo() == UndoState.DEBT).toList());
     List<RunView.Change> recent = last(run.changes());
-    return Stream.concat(debts.stream().filter(it -> !recent.contains(it)), recent.stream())
+    return Stream.concat(
+            failedRollbacks.stream().filter(it -> !recent.contains(it)), recent.stream())
         .map(
             it ->
                 new RunView.Change(

@@ -100,7 +100,7 @@ public record ReportedChange(
   }
 
   /** How a closing run names a change whose clean-up was not done, and responders settle it. */
-  public static String leftover(IncidentRun run, RunView.Change change) {
+  public static String cleanupItem(IncidentRun run, RunView.Change change) {
     return ShortText.of(change.what() + " (" + run.id() + ")", LINE);
   }
 
@@ -148,7 +148,7 @@ public record ReportedChange(
         .filter(it -> !it.at().isBefore(change.at()) && !isOpen(view, run, change))
         .filter(
             it ->
-                it.subject().equals(leftover(run, change))
+                it.subject().equals(cleanupItem(run, change))
                     || (loose && it.subject().equals(change.what())))
         .reduce((_, last) -> last);
   }

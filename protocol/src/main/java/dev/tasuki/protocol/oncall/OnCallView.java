@@ -32,7 +32,7 @@ public record OnCallView(
   public static OnCallView of(OnCallSchedule schedule, Instant now) {
     return new OnCallView(
         schedule.name(),
-        schedule.onDuty(now),
+        schedule.onCall(now),
         schedule.backup(now),
         schedule.nextHandOver(now),
         schedule.outside().takeovers().stream().filter(one -> one.until().isAfter(now)).toList(),

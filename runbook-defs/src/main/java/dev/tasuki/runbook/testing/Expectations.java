@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What a test expects; what it does not name is not looked at, but for {@code debts}.
+ * What a test expects; what it does not name is not looked at, but for {@code failedRollbacks}.
  *
  * @param verified whether a run that is done has measured that the harm is gone
  * @param ran paths of the changes that succeeded, in order
@@ -19,7 +19,7 @@ import java.util.SortedMap;
  * @param message a part of the run's last message
  * @param asked paths of the gates and forms that were put to users, in order
  * @param reads paths of the reads that answered, in order, each once
- * @param debts paths of the steps whose undo failed
+ * @param failedRollbacks paths of the steps whose undo failed
  * @param outputs name → value, only those named
  * @param states path → state's word, only those named
  * @param within how long the run takes at most, by its own clock
@@ -36,7 +36,7 @@ public record Expectations(
     Optional<Wanted<String>> message,
     Optional<Wanted<List<String>>> asked,
     Optional<Wanted<List<String>>> reads,
-    Wanted<List<String>> debts,
+    Wanted<List<String>> failedRollbacks,
     SortedMap<String, Wanted<YamlNode>> outputs,
     SortedMap<String, Wanted<String>> states,
     Optional<Wanted<Duration>> within,

@@ -110,7 +110,7 @@ final class SettingParser {
                   RunbookError.VALUE_WRONG_KIND,
                   scalar.place(),
                   Text.of("test.wrong-now", scalar.text()))
-              .withHint(MomentText.mend(scalar.text())));
+              .withHint(MomentText.correction(scalar.text())));
     }
     return moment;
   }

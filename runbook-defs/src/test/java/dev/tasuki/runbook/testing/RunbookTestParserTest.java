@@ -224,7 +224,7 @@ final class RunbookTestParserTest {
         .isEqualTo(new Reply.Fails(RunbookError.TARGET_DENIED, "the test says so"));
     assertThat(own.people()).isEmpty();
     assertThat(own.expect().within().map(Wanted::value)).contains(Duration.ofMinutes(90));
-    assertThat(own.expect().debts().value()).isEmpty();
+    assertThat(own.expect().failedRollbacks().value()).isEmpty();
   }
 
   @Test
@@ -257,7 +257,7 @@ final class RunbookTestParserTest {
         .allSatisfy(
             one -> {
               assertThat(one.people()).hasSize(2);
-              assertThat(one.expect().debts().value()).containsExactly("cordon");
+              assertThat(one.expect().failedRollbacks().value()).containsExactly("cordon");
             });
   }
 

@@ -23,7 +23,7 @@ public record Observed(
     List<String> lastly,
     List<String> asked,
     List<String> reads,
-    List<String> debts,
+    List<String> failedRollbacks,
     SortedMap<String, Object> outputs,
     Duration took,
     List<String> failures,

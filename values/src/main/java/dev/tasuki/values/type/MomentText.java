@@ -76,7 +76,7 @@ public final class MomentText {
   }
 
   /** What text that is no moment lacks, and what to write instead. */
-  public static Text mend(String text) {
+  public static Text correction(String text) {
     if (DATE.matcher(text).matches()) {
       return Text.of("moment.no-time.hint", text + "T09:00:00+09:00");
     }

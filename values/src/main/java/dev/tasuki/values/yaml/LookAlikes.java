@@ -83,7 +83,7 @@ public final class LookAlikes {
     }
 
     /** What to write. */
-    public Text mend() {
+    public Text correction() {
       if (Character.getType(character) == Character.FORMAT) {
         return Text.of("sign.delete.hint");
       }

@@ -90,7 +90,7 @@ public final class Misreadings {
     return LookAlikes.inStructure(line)
         .filter(sign -> sign.at() >= from && sign.at() < to)
         .or(() -> LookAlikes.inWord(line.substring(from, to)))
-        .map(sign -> Text.of("sign.in-value", sign.name(), sign.mend()));
+        .map(sign -> Text.of("sign.in-value", sign.name(), sign.correction()));
   }
 
   private Optional<Text> quote() {
@@ -103,7 +103,7 @@ public final class Misreadings {
                     "quote.ends-early",
                     quote.quote(),
                     line.codePointCount(0, quote.at()) + 1,
-                    quote.mend()));
+                    quote.correction()));
   }
 
   private Optional<Text> comma() {

@@ -230,7 +230,7 @@ final class NodeComposer {
                     RunbookError.YAML_SYNTAX,
                     new Place(file, number, column, 1),
                     Text.of("sign.continues-text", sign.get().name()))
-                .withHint(sign.get().mend()));
+                .withHint(sign.get().correction()));
       }
     }
   }
@@ -321,7 +321,7 @@ final class NodeComposer {
                             RunbookError.YAML_SYNTAX,
                             key.place(),
                             Text.of("key.alone", key.text(), sign.name()))
-                        .withHint(sign.mend())),
+                        .withHint(sign.correction())),
             () -> textBefore.ifPresent(text -> cutOff(text, key)));
   }
 

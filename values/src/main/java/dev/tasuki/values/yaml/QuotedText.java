@@ -37,7 +37,7 @@ final class QuotedText {
    */
   record Early(int begin, int at, char quote) {
     /** What to write instead. */
-    Text mend() {
+    Text correction() {
       return quote == '"' ? Text.of("quote.single.hint") : Text.of("quote.double.hint");
     }
   }

@@ -50,7 +50,7 @@ final class SyntaxComplaint {
                     "quote.text-left-over",
                     early.get().quote(),
                     text.codePointCount(0, early.get().begin()) + 1),
-                early.get().mend()));
+                early.get().correction()));
       }
     }
     return Optional.empty();
@@ -67,7 +67,7 @@ final class SyntaxComplaint {
             at(
                 in(number, text, sign.get().at()),
                 Text.of("sign.in-yaml", sign.get().name()),
-                sign.get().mend()));
+                sign.get().correction()));
       }
     }
     return Optional.empty();

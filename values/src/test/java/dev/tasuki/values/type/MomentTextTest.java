@@ -44,11 +44,12 @@ final class MomentTextTest {
 
   @Test
   void whatIsMissingIsNamed() {
-    assertThat(MomentText.mend("2026-12-20").english()).contains("the time of day and its zone");
-    assertThat(MomentText.mend("2026-12-20 18:05").english())
+    assertThat(MomentText.correction("2026-12-20").english())
+        .contains("the time of day and its zone");
+    assertThat(MomentText.correction("2026-12-20 18:05").english())
         .startsWith("add its zone")
         .contains("+09:00");
-    assertThat(MomentText.mend("soon").english()).contains("2026-11-22T09:00:00Z");
+    assertThat(MomentText.correction("soon").english()).contains("2026-11-22T09:00:00Z");
   }
 
   @Test

@@ -48,7 +48,7 @@ final class Drain {
   /** Where the API server asked to slow down, or gave no answer. */
   private Instant quietUntil = Instant.MIN;
 
-  private int troubles;
+  private int failuresInARow;
 
   Drain(
       PodsOfNode node,
@@ -84,7 +84,7 @@ final class Drain {
   private void look() {
     try {
       see(node.now());
-      troubles = 0;
+      failuresInARow = 0;
     } catch (KubernetesClientException e) {
       endure(e);
     }
@@ -153,7 +153,7 @@ final class Drain {
           quietUntil = clock.instant().plus(slower.delay());
         }
       }
-      troubles = 0;
+      failuresInARow = 0;
     } catch (KubernetesClientException e) {
       drained.asked();
       drained.unknownUntil(clock.instant().plus(DrainNode.CONTRACT.timing().settle()));
@@ -171,8 +171,8 @@ final class Drain {
   /** A drain outlives a passing failure of the API server; a refusal ends it. */
   private void endure(KubernetesClientException e) {
     boolean answered = e.getCode() > 0 && e.getCode() < 500 && e.getCode() != 429;
-    troubles++;
-    if (answered || troubles > FAILURES_IN_A_ROW) {
+    failuresInARow++;
+    if (answered || failuresInARow > FAILURES_IN_A_ROW) {
       throw e;
     }
     quietUntil = clock.instant().plus(AFTER_FAILURE);

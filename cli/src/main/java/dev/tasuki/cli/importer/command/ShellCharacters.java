@@ -7,35 +7,35 @@ final class ShellCharacters {
   private ShellCharacters() {}
 
   /** What stands in quotes or in a comment stays as it is. */
-  static String mended(String text) {
-    StringBuilder mended = new StringBuilder();
+  static String corrected(String text) {
+    StringBuilder corrected = new StringBuilder();
     char quote = 0;
     boolean curly = false;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       char plain = plain(c);
       boolean begins =
-          mended.isEmpty() || Character.isWhitespace(mended.charAt(mended.length() - 1));
+          corrected.isEmpty() || Character.isWhitespace(corrected.charAt(corrected.length() - 1));
       if (c == '\\' && quote != '\'' && quote != '\n' && i + 1 < text.length()) {
         i++;
-        mended.append(c).append(text.charAt(i));
+        corrected.append(c).append(text.charAt(i));
       } else if (quote != 0) {
         boolean closes = c == quote || (curly && plain == quote);
-        mended.append(closes ? quote : c);
+        corrected.append(closes ? quote : c);
         quote = closes ? 0 : quote;
       } else if (begins && (c == '–' || c == '—')) {
         // A dash stands for one hyphen before a single letter, and for two before a word.
         String next = text.substring(i + 1, Math.min(text.length(), i + 3));
-        mended.append(next.matches("(?s)[A-Za-z]{2}") ? "--" : "-");
+        corrected.append(next.matches("(?s)[A-Za-z]{2}") ? "--" : "-");
       } else {
         boolean yen =
             (c == '¥' || c == '￥') && (i + 1 == text.length() || text.charAt(i + 1) == '\n');
-        mended.append(yen ? '\\' : plain);
+        corrected.append(yen ? '\\' : plain);
         curly = plain != c;
         quote = plain == '"' || plain == '\'' ? plain : begins && plain == '#' ? '\n' : 0;
       }
     }
-    return mended.toString();
+    return corrected.toString();
   }
 
   private static char plain(char c) {

@@ -123,7 +123,7 @@ public final class ShellSession {
           }
           int before = steps.size();
           ShellWords.pipelines(statement.text()).forEach(one -> pipeline(one, place, own));
-          if (statement.mended() && steps.size() > before) {
+          if (statement.corrected() && steps.size() > before) {
             steps.stream()
                 .skip(before)
                 .filter(DraftStep::changes)

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
  *
  * @param line where it begins in its block, from 0
  * @param text without prompts
- * @param mended whether characters were replaced, or lines joined, that a shell would not take
+ * @param corrected whether characters were replaced, or lines joined, that a shell would not take
  */
-record ShellStatement(Kind kind, int line, String text, boolean mended) {
+record ShellStatement(Kind kind, int line, String text, boolean corrected) {
   enum Kind {
     COMMAND,
     /** A loop, a condition, a function, a here-document, or something that is never closed. */
@@ -75,7 +75,7 @@ record ShellStatement(Kind kind, int line, String text, boolean mended) {
     int at = 0;
     while (at < lines.size()) {
       String line = withoutPrompt(lines.get(at)).strip();
-      String typed = ShellCharacters.mended(line);
+      String typed = ShellCharacters.corrected(line);
       boolean sure = hasPrompt(lines.get(at)) || KNOWN.matcher(typed).matches();
       table = !sure && !line.isEmpty() && (table || TABLE_HEAD.matcher(line).matches());
       if (typed.startsWith("#") || ProseWords.BARE_OR.in(line)) {
@@ -120,7 +120,7 @@ record ShellStatement(Kind kind, int line, String text, boolean mended) {
         here = HERE.matcher(line).results().map(one -> one.group(1)).findFirst();
       }
       String bare =
-          QUOTED_OR_COMMENT.matcher(ShellCharacters.mended(code.toString())).replaceAll("_");
+          QUOTED_OR_COMMENT.matcher(ShellCharacters.corrected(code.toString())).replaceAll("_");
       compound |= here.isPresent() || BEGINS.matcher(bare).find();
       open = here.isPresent() || isOpen(bare);
       // Options on a line of their own belong to the command, even if the backslash was forgotten.
@@ -132,11 +132,12 @@ record ShellStatement(Kind kind, int line, String text, boolean mended) {
       }
     }
     String written = text.toString();
-    String mended = ShellCharacters.mended(written);
+    String corrected = ShellCharacters.corrected(written);
     found.add(
         compound || open
             ? new ShellStatement(Kind.COMPOUND, first, written, false)
-            : new ShellStatement(Kind.COMMAND, first, mended, joined || !mended.equals(written)));
+            : new ShellStatement(
+                Kind.COMMAND, first, corrected, joined || !corrected.equals(written)));
     return at - 1;
   }
 

@@ -214,7 +214,7 @@ public final class ExpressionCheck {
           RunbookError.EXPRESSION_INVALID,
           scalar.placeOf(offset + sign.get().at(), 1),
           Text.of("sign.in-expression", sign.get().name()),
-          sign.get().mend());
+          sign.get().correction());
       return Optional.empty();
     }
     Explanations explanations = new Explanations(subject, scalar, scope, typed, text, offset);

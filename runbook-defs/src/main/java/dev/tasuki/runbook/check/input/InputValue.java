@@ -253,7 +253,11 @@ final class InputValue {
               DurationText.complaint(input.name(), text));
       case ValueType.Moment _ when MomentText.parse(text).isPresent() -> {}
       case ValueType.Moment _ ->
-          wrong(scalar, Text.of("subject.quoted", text), type, Optional.of(MomentText.mend(text)));
+          wrong(
+              scalar,
+              Text.of("subject.quoted", text),
+              type,
+              Optional.of(MomentText.correction(text)));
       case ValueType.Dyn _ -> letters(scalar);
       case ValueType.Maybe maybe -> literal(scalar, text, maybe.of());
       case ValueType.Int _,

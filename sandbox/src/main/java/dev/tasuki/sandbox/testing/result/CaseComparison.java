@@ -52,7 +52,7 @@ public final class CaseComparison {
     expect.lastly().ifPresent(wanted -> lists("finally", wanted, seen.lastly()));
     expect.asked().ifPresent(wanted -> lists("asked", wanted, seen.asked()));
     expect.reads().ifPresent(wanted -> lists("reads", wanted, seen.reads()));
-    lists("failed-rollbacks", expect.debts(), seen.debts());
+    lists("failed-rollbacks", expect.failedRollbacks(), seen.failedRollbacks());
     expect.outputs().forEach(this::output);
     expect.states().forEach(this::state);
     expect.inputs().forEach(this::input);

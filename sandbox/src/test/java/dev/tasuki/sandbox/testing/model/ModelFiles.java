@@ -313,7 +313,7 @@ public final class ModelFiles {
     list(test, "undone", model.undone);
     list(test, "finally", model.lastly);
     list(test, "asked", model.asked);
-    list(test, "failed-rollbacks", model.debts);
+    list(test, "failed-rollbacks", model.failedRollbacks);
     return test.toString();
   }
 

@@ -14,7 +14,7 @@ import java.util.List;
 final class Stack {
   private final Trace trace;
   private final Deque<Entry> entries = new ArrayDeque<>();
-  private final List<Entry> debts = new ArrayList<>();
+  private final List<Entry> failedRollbacks = new ArrayList<>();
 
   /** Of the stack. */
   sealed interface Entry {
@@ -51,7 +51,7 @@ final class Stack {
         takeBack(entry);
       }
     }
-    debts.forEach(this::askedFor);
+    failedRollbacks.forEach(this::askedFor);
   }
 
   private void takeBack(Entry entry) {
@@ -63,7 +63,7 @@ final class Stack {
         trace.done(task.path() + "/undo");
         trace.undone.add(task.path());
       }
-      case Entry.Undo _, Entry.Finally _, Entry.Child _ -> debts.add(entry);
+      case Entry.Undo _, Entry.Finally _, Entry.Child _ -> failedRollbacks.add(entry);
     }
   }
 
@@ -80,7 +80,7 @@ final class Stack {
       case Entry.Undo undo -> {
         boolean own = undo.undoing() == Undoing.OWN;
         settled(undo.path() + "/undo" + (own ? "/un" + undo.id() : ""), undo.flop());
-        (undo.flop() == Flop.LEFT ? trace.debts : trace.undone).add(undo.path());
+        (undo.flop() == Flop.LEFT ? trace.failedRollbacks : trace.undone).add(undo.path());
       }
     }
   }

@@ -12,7 +12,7 @@ final class Trace {
   final List<String> undone = new ArrayList<>();
   final List<String> lastly = new ArrayList<>();
   final List<String> asked = new ArrayList<>();
-  final List<String> debts = new ArrayList<>();
+  final List<String> failedRollbacks = new ArrayList<>();
   final List<Word> people = new ArrayList<>();
   String outcome = "done";
 

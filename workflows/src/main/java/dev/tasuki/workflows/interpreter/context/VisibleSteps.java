@@ -84,10 +84,10 @@ final class VisibleSteps {
 
   /** Of what kind the last failure of a step was; empty text for one that had none. */
   private Optional<Object> failure(String id) {
-    return step(id).map(VisibleSteps::trouble);
+    return step(id).map(VisibleSteps::failureOf);
   }
 
-  private static String trouble(StepMemory step) {
+  private static String failureOf(StepMemory step) {
     return step.state() == StepState.DONE
         ? ""
         : step.failure.or(() -> step.code).map(code -> code.category().word()).orElse("");
