@@ -283,7 +283,7 @@ public final class ConfigurationReader {
   }
 
   private static WorkerSettings worker(Binder in) {
-    in.refuseEmpty("pools", Text.of("worker.no-pool"), Text.of("worker.no-pool.hint", "[default]"));
+    in.refuseEmpty("pools", Text.of("worker.no-pool"), Text.of("write.at-least-one", "[default]"));
     return new WorkerSettings(
         in.yaml().text("host").orElse(LOOPBACK),
         in.value("management-port", PORT).orElse(WORKER_MANAGEMENT_PORT),

@@ -31,7 +31,8 @@ public final class ValueForms {
       ValueForm.matching(
           "[A-Za-z0-9][A-Za-z0-9_-]{0,99}", Text.of("noun.eks"), Text.of("access.eks-name.hint"));
   public static final ValueForm<ZoneId> ZONE =
-      ValueForm.time(ZoneId::of, Text.of("noun.zone"), Text.of("write.zone", "Asia/Tokyo", "UTC"));
+      ValueForm.time(
+          ZoneId::of, Text.of("noun.zone"), Text.of("write.two-examples", "Asia/Tokyo", "UTC"));
 
   private ValueForms() {}
 

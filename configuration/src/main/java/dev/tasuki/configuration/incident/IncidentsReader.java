@@ -106,8 +106,8 @@ public final class IncidentsReader {
 
   private static SeverityRule row(Binder in, IncidentSeverity severity, SeverityRule shipped) {
     String page = in.renamed("page", "call");
-    in.refuseEmpty(page, Text.of("paging.nobody"), Text.of("worker.no-pool.hint", "[\"@owner\"]"));
-    in.refuseEmpty("by", Text.of("paging.no-method"), Text.of("worker.no-pool.hint", "[slack]"));
+    in.refuseEmpty(page, Text.of("paging.nobody"), Text.of("write.at-least-one", "[\"@owner\"]"));
+    in.refuseEmpty("by", Text.of("paging.no-method"), Text.of("write.at-least-one", "[slack]"));
     Optional<Duration> raiseAfter = orNever(in, "raise-after", shipped.raiseAfter());
     if (severity == IncidentSeverity.SEV1 && raiseAfter.isPresent()) {
       in.refuse("raise-after", Text.of("severity.none-higher"), Text.of("hint.remove-it"));

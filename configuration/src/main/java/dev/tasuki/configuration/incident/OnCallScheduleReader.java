@@ -51,7 +51,7 @@ public final class OnCallScheduleReader {
 
   public static Read schedule(String name, Binder in, ZoneId zone) {
     String leader = in.required("leader", Kind.MEMBER).orElse("");
-    in.refuseEmpty("days", Text.of("on-call.no-day"), Text.of("worker.no-pool.hint", "[mon]"));
+    in.refuseEmpty("days", Text.of("on-call.no-day"), Text.of("write.at-least-one", "[mon]"));
     boolean endless = in.has("rotation") || in.has("pagerduty");
     List<DayOfWeek> usual = in.has("terms") ? WEEKDAYS : List.of(DayOfWeek.values());
     List<DayOfWeek> days = in.has("days") ? in.values("days", FreezesReader::day) : usual;
@@ -154,7 +154,7 @@ public final class OnCallScheduleReader {
     String who = in.required("who", Kind.MEMBER).orElse("");
     refuseLeader(in, "who", who, leader);
     List<DayOfWeek> days = in.requiredValues("days", FreezesReader::day);
-    in.refuseEmpty("days", Text.of("term.no-day"), Text.of("worker.no-pool.hint", "[mon]"));
+    in.refuseEmpty("days", Text.of("term.no-day"), Text.of("write.at-least-one", "[mon]"));
     days.stream()
         .filter(day -> !shifts.contains(day))
         .forEach(

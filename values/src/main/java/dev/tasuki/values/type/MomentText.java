@@ -83,6 +83,6 @@ public final class MomentText {
     Matcher written = WRITTEN.matcher(text);
     return written.matches() && written.group(7) == null && written.group(8) == null
         ? Text.of("moment.no-zone.hint", text + "+09:00", text + "Z")
-        : Text.of("write.zone", EXAMPLE, "2026-11-22 18:00 +0900");
+        : Text.of("write.two-examples", EXAMPLE, "2026-11-22 18:00 +0900");
   }
 }
