@@ -28,7 +28,8 @@ final class VersionsTest {
   private static final Pattern JAR = Pattern.compile("(.+)/([^/]+)/([^/]+)/\\2-\\3\\.jar");
 
   /** Libraries that share the group of a named one, and have version numbers of their own. */
-  private static final Set<String> RELEASED_APART = Set.of("angus-activation");
+  private static final Set<String> RELEASED_APART =
+      Set.of("angus-activation", "content-type", "lang-tag");
 
   @Test
   void everyJarOfAGroupThatThePomNamesHasItsVersion() throws Exception {
@@ -39,7 +40,8 @@ final class VersionsTest {
     SortedMap<String, String> seen = new TreeMap<>();
     for (MatchResult jar : jars()) {
       named.forEach(
-          (group, wanted) -> {
+          (group, ofGroup) -> {
+            String wanted = named.getOrDefault(group + ":" + jar.group(2), ofGroup);
             if (jar.group(1).endsWith("/" + group.replace('.', '/'))
                 && !RELEASED_APART.contains(jar.group(2))) {
               seen.put(group, wanted);
@@ -65,7 +67,7 @@ final class VersionsTest {
         .toList();
   }
 
-  /** Version by group, of what the root POM manages by a version property. */
+  /** Version by group and by artifact, of what the root POM manages by a version property. */
   private static SortedMap<String, String> named() throws Exception {
     Path home = Path.of(System.getProperty("tasuki.home", "..")).toAbsolutePath().normalize();
     Element project =
@@ -81,7 +83,9 @@ final class VersionsTest {
       Matcher property = PROPERTY.matcher(text(dependency, "version"));
       String group = text(dependency, "groupId");
       if (property.matches() && !group.equals("dev.tasuki")) {
-        named.put(group, text(project, property.group(1)));
+        String version = text(project, property.group(1));
+        named.put(group, version);
+        named.put(group + ":" + text(dependency, "artifactId"), version);
       }
     }
     return named;
