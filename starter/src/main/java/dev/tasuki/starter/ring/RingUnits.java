@@ -52,7 +52,7 @@ final class RingUnits {
             .toList();
     this.members =
         ring.organization()
-            .map(configuration.accounts()::get)
+            .map(name -> configuration.accounts().get(name))
             .map(account -> aws.members(new TargetLookup(configuration).of(account), units))
             .orElse(List.of());
   }
@@ -161,7 +161,7 @@ final class RingUnits {
   }
 
   private Stream<UnitsRequest.Member> of(String account) {
-    return Stream.ofNullable(configuration.accounts().get(account))
+    return Optional.ofNullable(configuration.accounts().get(account)).stream()
         .flatMap(found -> members.stream().filter(one -> one.id().equals(found.id())));
   }
 }
