@@ -71,6 +71,8 @@
     <pdfbox.version>3.0.8</pdfbox.version>
     <!-- PDFBox and the HTTP clients bring different ones, and the archive has room for one. -->
     <commons-logging.version>1.2</commons-logging.version>
+    <!-- Likewise for the OpenID library and the sandbox. -->
+    <json-smart.version>2.5.2</json-smart.version>
     <openapi-generator.version>7.16.0</openapi-generator.version>
     <commonmark.version>0.29.0</commonmark.version>
     <cron-utils.version>9.2.1</cron-utils.version>
@@ -322,6 +324,11 @@
         <groupId>org.apache.pdfbox</groupId>
         <artifactId>pdfbox</artifactId>
         <version>${pdfbox.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.minidev</groupId>
+        <artifactId>json-smart</artifactId>
+        <version>${json-smart.version}</version>
       </dependency>
       <dependency>
         <groupId>commons-logging</groupId>
