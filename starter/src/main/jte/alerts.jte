@@ -1,7 +1,6 @@
 @import dev.tasuki.starter.console.PagePaths
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.alert.AlertsPage
-@import dev.tasuki.values.message.Sentences
 @param Visit visit
 @param AlertsPage page
 !{var words = visit.words();}
@@ -15,7 +14,7 @@
         <div class="grow">
           @if(what.run().isEmpty())<strong>${what.alert().isEmpty() ? what.integration() : what.alert()}</strong>@else<a class="title" href="${PagePaths.run(what.run())}">${what.alert()}</a>@endif
           @if(what.outcome().equals("unmatched"))<p>${words.text("alerts.unmatched.about")}</p>@endif
-          @if(!entry.message().isEmpty())<p class="sentence">${Sentences.in(entry.message(), words.language())}</p>@endif
+          @if(!entry.message().isEmpty())<p class="sentence">${entry.messageText().in(words.language())}</p>@endif
           <p class="muted facts">
             @for(String fact : java.util.List.of(what.integration(), what.severity(), what.target(), what.runbook()))@if(!fact.isEmpty())<span>${fact}</span>@endif@endfor
             @if(entry.count() > 1)<span>${words.text("alerts.times", entry.count())}</span>@endif

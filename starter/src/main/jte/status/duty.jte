@@ -32,7 +32,7 @@
             <span>${schedule.cron()} (${schedule.zone()})</span>
             @if(schedule.next().isPresent())<span>${words.text("status.schedule.next", words.time(schedule.next().get()))}</span>@endif
           </p>
-          @if(!schedule.note().isEmpty())<p class="muted">${schedule.note()}</p>@endif
+          @if(!schedule.note().isEmpty())<p class="muted">${words.said(schedule.noteText())}</p>@endif
         </div>
         @template.parts.actions(visit = visit, forms = forms.turn(schedule))
       </div>

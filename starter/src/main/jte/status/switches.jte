@@ -3,7 +3,6 @@
 @import dev.tasuki.starter.console.Tone
 @import dev.tasuki.starter.console.Visit
 @import dev.tasuki.starter.console.status.StatusPage
-@import dev.tasuki.values.message.Text
 @param Visit visit
 @param StatusPage page
 !{var words = visit.words(); var forms = page.forms();}
@@ -37,7 +36,7 @@
           <p>${freeze.reason()}</p>
           <p class="muted facts">
             <span>${freeze.places().isEmpty() ? words.text("status.everywhere") : String.join(", ", freeze.places())}</span>
-            <span>${freeze.until().map(at -> words.text("until", words.time(at))).orElse(words.said(Text.unkeyed(freeze.when())))}</span>
+            <span>${freeze.until().map(at -> words.text("until", words.time(at))).orElse(words.withLocalTimes(freeze.when()))}</span>
             <span>${freeze.by().orElse("tasuki.yml")}</span>
           </p>
         </div>

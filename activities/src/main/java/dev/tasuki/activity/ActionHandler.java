@@ -44,6 +44,6 @@ public sealed interface ActionHandler<I extends Record, O> extends Hand<I, O>
    */
   @Override
   default ProbeAnswer probe(I input, Attempt lost) {
-    return new ProbeAnswer.CannotTell(Text.of("probe.none", contract().name()).english());
+    return new ProbeAnswer.CannotTell(Text.of("probe.none", contract().name()));
   }
 }

@@ -62,7 +62,7 @@ public final class ApprovedFacts {
       throw new RunbookException(
           RunbookError.APPROVAL_STALE,
           Text.of(
-              "did-not-act",
+              "approval.step-differs",
               contract.action(),
               Text.join("; ", changes.stream().map(change -> change.inWords("", SHOWN)).toList())));
     }

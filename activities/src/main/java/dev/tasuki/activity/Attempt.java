@@ -1,6 +1,7 @@
 package dev.tasuki.activity;
 
 import dev.tasuki.attempt.ActionCall;
+import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.trust.Proven;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -42,6 +43,11 @@ public interface Attempt {
    * @param progress small JSON values; {@code line} is shown to users
    */
   void progress(Map<String, Object> progress);
+
+  /** The same, with a line for users in any language. */
+  default void progress(Map<String, Object> progress, Text line) {
+    progress(LiveLine.addTo(progress, line));
+  }
 
   /** What this attempt noted last; until it has, what a lost one did. Empty if neither has. */
   Map<String, Object> lastProgress();

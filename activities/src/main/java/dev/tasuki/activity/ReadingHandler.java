@@ -17,6 +17,6 @@ public non-sealed interface ReadingHandler<I extends Record, O> extends ActionHa
 
   @Override
   default Look look(I input, Attempt attempt) {
-    return Look.of(new TreeMap<>(), List.of(Text.of("reads")), contract().dryRun());
+    return Look.of(new TreeMap<>(), List.of(Text.of("effect.reads-only")), contract().dryRun());
   }
 }

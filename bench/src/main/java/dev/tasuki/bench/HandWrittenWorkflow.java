@@ -4,6 +4,7 @@ import dev.tasuki.attempt.ActionAnswer;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.RunTags;
 import io.temporal.activity.ActivityOptions;
 import io.temporal.common.RetryOptions;
@@ -118,7 +119,7 @@ public final class HandWrittenWorkflow implements HandWritten {
   @Override
   public Answer approve(Person person) {
     approved = Optional.of(person);
-    return new Answer(true, "Approved by " + person.name() + ".");
+    return new Answer(true, Text.literal("Approved by " + person.name() + "."));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.tasuki.catalogue;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -88,14 +89,13 @@ public record ActionContract<I extends Record, O>(
   public ContractFacts facts(SortedMap<String, ?> with) {
     return switch (choose(with)) {
       case ContractFacts facts -> facts;
-      case Choice.Missing missing -> throw invalid(missing.message(), missing.hint());
-      case Choice.Unknown unknown -> throw invalid(unknown.message(), unknown.hint());
+      case Choice.Missing missing -> throw invalid(missing.text(), missing.hintText());
+      case Choice.Unknown unknown -> throw invalid(unknown.text(), unknown.hintText());
     };
   }
 
-  private static RunbookException invalid(String message, Optional<String> hint) {
-    return new RunbookException(
-        RunbookError.INPUT_INVALID, message + hint.map(text -> "; " + text).orElse(""));
+  private static RunbookException invalid(Text message, Optional<Text> hint) {
+    return new RunbookException(RunbookError.INPUT_INVALID, message.then(hint));
   }
 
   public ContractFacts facts(Variant variant) {

@@ -70,7 +70,7 @@ public sealed interface Choice permits ContractFacts, Choice.Missing, Choice.Unk
 
     public Text text() {
       if (refusal.isPresent()) {
-        return Text.of("action.refuses", action, value, Text.unkeyed(refusal.get()));
+        return Text.of("action.refuses", action, value, Text.ofContract(refusal.get()));
       }
       return beside.isEmpty()
           ? Text.of("action.variant-unknown", action, input, shortened(value))
@@ -88,7 +88,7 @@ public sealed interface Choice permits ContractFacts, Choice.Missing, Choice.Unk
       if (otherwise.isEmpty()) {
         return first;
       }
-      Text last = Text.unkeyed(otherwise.get());
+      Text last = Text.ofContract(otherwise.get());
       return Optional.of(first.map(hint -> hint.then(last)).orElse(last));
     }
 

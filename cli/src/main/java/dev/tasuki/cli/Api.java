@@ -151,11 +151,15 @@ public final class Api {
     }
     Optional<RunbookError> error = RunbookError.byId(problem.get().code());
     ExitCode code = error.map(ExitCode::of).orElse(ExitCode.NO);
-    String detail = TerminalText.line(problem.get().detail());
+    Text detail = problem.get().detailText();
     StringBuilder message =
         new StringBuilder(problem.get().code())
             .append(": ")
-            .append(error.map(known -> ErrorText.of(known, detail, language)).orElse(detail));
+            .append(
+                TerminalText.line(
+                    error
+                        .map(known -> ErrorText.of(known, detail, language))
+                        .orElse(detail.english())));
     for (Text line : problem.get().differenceTexts()) {
       message.append("\n  ").append(TerminalText.line(line.in(language)));
     }

@@ -3,7 +3,6 @@ package dev.tasuki.cli;
 import dev.tasuki.configuration.ConfigurationReader;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.secret.Secrets;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.net.URI;
@@ -31,9 +30,7 @@ final class CommandOutbound {
    */
   static String detail(Outbound outbound, URI url, IOException failure, Locale language) {
     return outbound.proxyFor(url).isPresent() || failure instanceof SSLException
-        ? " (%s: %s)"
-            .formatted(
-                outbound.way(url).in(language), Sentences.in(CauseText.of(failure), language))
+        ? " (%s: %s)".formatted(outbound.way(url).in(language), CauseText.of(failure).in(language))
         : "";
   }
 }

@@ -4,7 +4,6 @@ import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.command.UserCommand;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Sentences;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -85,7 +84,7 @@ public abstract class ServerCommand extends OutputCommand {
   public final ExitCode order(Api api, String path, Object request) {
     return print(
         api.post(path, request, Answer.class),
-        answer -> TerminalText.line(Sentences.in(answer.message(), terminal().language())) + "\n");
+        answer -> TerminalText.line(answer.messageText().in(terminal().language())) + "\n");
   }
 
   /** Prints a reply as the JSON that it came in, or in words. */

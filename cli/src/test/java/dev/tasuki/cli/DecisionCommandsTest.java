@@ -27,7 +27,9 @@ class DecisionCommandsTest {
   void approveShowsTheQuestionAsksAndSendsRevisionAndDigestOfWhatWasShown() {
     starter.answer("GET " + ShownRun.RUN, 200, ShownRun.asking());
     starter.answer(
-        "POST " + ShownRun.WHOLE + "/decisions", 200, new Answer(true, "approved by aiko"));
+        "POST " + ShownRun.WHOLE + "/decisions",
+        200,
+        new Answer(true, Text.literal("approved by aiko")));
     CommandRun run = starter.runTyping("yes", "approve", "7f3a");
     assertThat(run.code).isZero();
     assertThat(run.out).contains("Approval request: Replace ip-10-0-1-7?").contains("approved by");
@@ -60,7 +62,8 @@ class DecisionCommandsTest {
                 Text.EMPTY)));
     shown.put("view", view);
     starter.answer("GET " + ShownRun.RUN, 200, shown);
-    starter.answer("POST " + ShownRun.WHOLE + "/answers", 200, new Answer(true, "Noted."));
+    starter.answer(
+        "POST " + ShownRun.WHOLE + "/answers", 200, new Answer(true, Text.literal("Noted.")));
     CommandRun run = starter.run("answer", "7f3a", "pick", "nodes=n1,n2", "--checked");
     assertThat(run.code).isZero();
     AnswerRequest sent = starter.sent(AnswerRequest.class);
@@ -103,7 +106,8 @@ class DecisionCommandsTest {
             "the question has changed",
             "TSK315",
             List.of("drain: pods 7 → 9"),
-            List.of()));
+            List.of(),
+            Text.EMPTY));
     CommandRun run = starter.run("approve", "7f3a", "--digest", "deadbeef");
     assertThat(run.code).isEqualTo(1);
     assertThat(run.err)

@@ -7,6 +7,7 @@ import dev.tasuki.protocol.api.RunPage;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunView.Question;
+import dev.tasuki.values.message.Text;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
@@ -19,7 +20,8 @@ class HeldStepCommandsTest {
   @Test
   void retryNamesTheHeldStepByItselfWithTheRevisionThatWasShown() {
     starter.answer("GET " + ShownRun.RUN, 200, ShownRun.held());
-    starter.answer("POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, "tried again"));
+    starter.answer(
+        "POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, Text.literal("tried again")));
     CommandRun run = starter.run("retry", "7f3a");
     assertThat(run.code).isZero();
     CommandRequest sent = starter.sent(CommandRequest.class);
@@ -31,7 +33,8 @@ class HeldStepCommandsTest {
   @Test
   void closeNeedsOnlyTheRunAndAReasonAndOrdersNoUndo() {
     starter.answer("GET " + ShownRun.RUN, 200, ShownRun.held());
-    starter.answer("POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, "closed"));
+    starter.answer(
+        "POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, Text.literal("closed")));
     assertThat(starter.run("close", "7f3a").code).isEqualTo(2);
     assertThat(starter.run("close", "7f3a", "--reason", "fixed in Git").code).isZero();
     CommandRequest sent = starter.sent(CommandRequest.class);
@@ -44,7 +47,8 @@ class HeldStepCommandsTest {
   void retryHasAnOpenApprovalRequestAskedAgainOnlyIfItIsNamed() {
     RunPage page = ShownRun.asking();
     starter.answer("GET " + ShownRun.RUN, 200, page);
-    starter.answer("POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, "asked again"));
+    starter.answer(
+        "POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, Text.literal("asked again")));
     Question open = page.view().questions().getFirst();
     assertThat(starter.run("retry", "7f3a").code).isNotZero();
     assertThat(starter.run("retry", "7f3a", open.gate()).code).isZero();
@@ -56,7 +60,8 @@ class HeldStepCommandsTest {
   @Test
   void retryTakesOtherInputs() {
     starter.answer("GET " + ShownRun.RUN, 200, ShownRun.held());
-    starter.answer("POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, "tried again"));
+    starter.answer(
+        "POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, Text.literal("tried again")));
     assertThat(starter.run("retry", "7f3a", "--input", "node").code).isEqualTo(2);
     CommandRun run =
         starter.run("retry", "7f3a", "drain", "--input", "node=n2", "--input", "force=true");
@@ -68,7 +73,8 @@ class HeldStepCommandsTest {
   @Test
   void doneByHandSaysWhereItCanBeSeenAndFillsInWhatIsRead() {
     starter.answer("GET " + ShownRun.RUN, 200, ShownRun.held());
-    starter.answer("POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, "noted"));
+    starter.answer(
+        "POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, Text.literal("noted")));
     CommandRun bare = starter.run("done", "7f3a", "--reason", "x");
     assertThat(bare.code).isEqualTo(2);
     assertThat(bare.err).contains("needs --proof REF");
@@ -83,7 +89,8 @@ class HeldStepCommandsTest {
   @Test
   void abortAfterChangesMustSayWhatBecomesOfThem() {
     starter.answer("GET " + ShownRun.RUN, 200, ShownRun.held());
-    starter.answer("POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, "aborting"));
+    starter.answer(
+        "POST " + ShownRun.WHOLE + "/commands", 200, new Answer(true, Text.literal("aborting")));
     assertThat(starter.run("abort", "7f3a", "--reason", "x").code).isEqualTo(2);
     assertThat(starter.bodies("POST")).isEmpty();
     assertThat(starter.run("abort", "7f3a", "--undo", "--reason", "x").code).isZero();

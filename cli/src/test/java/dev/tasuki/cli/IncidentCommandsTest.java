@@ -119,7 +119,7 @@ class IncidentCommandsTest {
           sign 142 31 | Sign[revision=31]
           """)
   void eachWordSendsItsCommand(String line, String command) {
-    starter.answer("POST " + ONE + "/commands", 200, new Answer(true, "noted"));
+    starter.answer("POST " + ONE + "/commands", 200, new Answer(true, Text.literal("noted")));
     assertThat(run(line).out).isEqualTo("noted\n");
     assertThat(starter.sent(IncidentRequest.class).command()).hasToString(command);
   }

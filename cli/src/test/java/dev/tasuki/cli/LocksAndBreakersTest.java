@@ -75,7 +75,7 @@ class LocksAndBreakersTest {
 
   @Test
   void locksTakeSendsKeyAndReason() {
-    starter.answer("POST /api/v1/locks/take", 200, new Answer(true, "Taken."));
+    starter.answer("POST /api/v1/locks/take", 200, new Answer(true, Text.literal("Taken.")));
     CommandRun run = starter.run("locks", "take", "prod-a/nodes", "--reason", "urgent");
     assertThat(run.code).isZero();
     assertThat(run.out).contains("Taken.");
@@ -123,7 +123,10 @@ class LocksAndBreakersTest {
 
   @Test
   void breakersCloseSendsRunbookTargetAndReason() {
-    starter.answer("POST /api/v1/breakers/close", 200, new Answer(true, "Alerts start it again."));
+    starter.answer(
+        "POST /api/v1/breakers/close",
+        200,
+        new Answer(true, Text.literal("Alerts start it again.")));
     CommandRun run =
         starter.run(
             "breakers", "close", "node-replace", "--target", "prod-a", "--reason", "mended");

@@ -38,7 +38,7 @@ class PlanAndStartTest {
                     "disruptive",
                     Optional.of("Drain n1?"),
                     "none: they run elsewhere",
-                    Text.of("none", "they run elsewhere"),
+                    Text.of("undo.none-because", "they run elsewhere"),
                     List.of(),
                     List.of(),
                     false)),
@@ -70,7 +70,8 @@ class PlanAndStartTest {
                     List.of("hanako", "taro"),
                     Optional.of(Duration.ofHours(1)),
                     List.of("chosen"),
-                    Optional.empty())),
+                    Optional.empty(),
+                    Text.EMPTY)),
             List.of(),
             List.of(
                 new AppliedSetting(

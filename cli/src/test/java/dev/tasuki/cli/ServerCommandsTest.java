@@ -8,6 +8,7 @@ import dev.tasuki.protocol.api.RunSummary;
 import dev.tasuki.protocol.api.RunSummary.WaitsFor;
 import dev.tasuki.protocol.api.StartAnswer;
 import dev.tasuki.runs.view.RunState;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +79,8 @@ class ServerCommandsTest {
     starter.answer(
         "GET /api/v1/runs/nope",
         404,
-        new ApiProblem("urn:x", "t", 404, "no run \"nope\"", "TSK304", List.of(), List.of()));
+        new ApiProblem(
+            "urn:x", "t", 404, "no run \"nope\"", "TSK304", List.of(), List.of(), Text.EMPTY));
     CommandRun run = starter.run("show", "nope");
     assertThat(run.err).isEqualTo("tasuki: TSK304: no run \"nope\"\n");
     assertThat(run.code).isEqualTo(2);

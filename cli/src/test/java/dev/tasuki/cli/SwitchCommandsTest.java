@@ -10,6 +10,7 @@ import dev.tasuki.runs.pause.Pause;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,8 @@ class SwitchCommandsTest {
 
   @Test
   void aPauseNamesOneThingWithItsReason() {
-    starter.answer("POST /api/v1/switches", 200, new Answer(true, "Target prod-a is paused."));
+    starter.answer(
+        "POST /api/v1/switches", 200, new Answer(true, Text.literal("Target prod-a is paused.")));
     CommandRun run = starter.run("pause", "--target", "prod-a", "--reason", "deploy goes wrong");
     assertThat(run.code).isZero();
     assertThat(run.out).isEqualTo("Target prod-a is paused.\n");
@@ -65,7 +67,8 @@ class SwitchCommandsTest {
 
   @Test
   void aFreezeIsDeclaredWithItsPlacesAndLiftedByItsName() {
-    starter.answer("POST /api/v1/freezes", 200, new Answer(true, "Freeze audit is declared."));
+    starter.answer(
+        "POST /api/v1/freezes", 200, new Answer(true, Text.literal("Freeze audit is declared.")));
     CommandRun run =
         starter.run(
             "freezes",

@@ -157,9 +157,10 @@ public final class ConfigurationReader {
             () ->
                 new RunbookException(
                     RunbookError.CONFIGURATION_INVALID,
-                    new Loaded(Optional.empty(), problems.sorted(), Optional.empty())
-                        .text()
-                        .strip()));
+                    Text.literal(
+                        new Loaded(Optional.empty(), problems.sorted(), Optional.empty())
+                            .text()
+                            .strip())));
   }
 
   /** An empty file is an empty mapping: all defaults. */

@@ -138,6 +138,35 @@ final class ArchitectureTest {
     return "dev.tasuki." + module.group(1).replace("runbook-defs", "runbook");
   }
 
+  /** These read what was stored without a key, by earlier releases or in Temporal's own fields. */
+  @Test
+  void onlyReadersOfStoredEnglishTranslateItByMatching() {
+    assertThat(
+            MAIN.stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(
+                    call ->
+                        call.getTarget()
+                            .getFullName()
+                            .matches(
+                                ".*[.](Text.unkeyed|Sentences[.]|RunbookException.<init>.*String).*"))
+                .map(call -> call.getOriginOwner().getSimpleName())
+                .distinct())
+        .containsExactlyInAnyOrder(
+            "ClosedApprovalRequest",
+            "EarlierViews",
+            "ErrorText",
+            "IncidentLanes",
+            "IncidentMachine",
+            "RefusalLines",
+            "RunHandlers",
+            "RunbookException",
+            "RunbookWorkflow",
+            "TemporalFailures",
+            "Text",
+            "TextForm");
+  }
+
   @Test
   void aModuleHoldsOnlyThePackagesOfItsName() {
     assertThat(

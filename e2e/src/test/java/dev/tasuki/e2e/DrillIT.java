@@ -12,6 +12,7 @@ import dev.tasuki.sandbox.StarterApi;
 import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.slack.ChannelMessage;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -183,7 +184,7 @@ final class DrillIT {
         .doesNotContain("tasuki: ");
     DrillProgress over = await(sandbox, DrillProgress::over);
     assertThat(over.ending())
-        .contains(new DrillProgress.Ending(DrillProgress.Why.ABORTED, "hanako"));
+        .contains(new DrillProgress.Ending(DrillProgress.Why.ABORTED, Text.literal("hanako")));
     assertThat(over.left()).isEmpty();
     assertThat(sandbox.aws().call("logs:DescribeLogStreams", group).path("logStreams")).isEmpty();
   }

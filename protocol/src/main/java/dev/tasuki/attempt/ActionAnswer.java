@@ -3,6 +3,7 @@ package dev.tasuki.attempt;
 import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.protocol.activity.NextAnswer;
 import dev.tasuki.values.json.LeavesOutEmpty;
+import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.util.Collections;
 import java.util.List;
@@ -33,12 +34,27 @@ public record ActionAnswer(
     Optional<String> evidence,
     List<String> auditIds,
     List<NextAnswer> next,
-    List<Text> advice) {
+    List<Text> advice,
+    @Beside Text flawText) {
   public ActionAnswer {
     advice = List.copyOf(advice);
     auditIds = List.copyOf(auditIds);
     next = List.copyOf(next);
     output = Collections.unmodifiableSortedMap(new TreeMap<>(output));
+    flawText = Text.beside(flaw.orElse(""), flawText);
+  }
+
+  /** With a flaw that has only English, as own actions give it. */
+  public ActionAnswer(
+      SortedMap<String, Object> output,
+      boolean changed,
+      boolean kept,
+      Optional<String> flaw,
+      Optional<String> evidence,
+      List<String> auditIds,
+      List<NextAnswer> next,
+      List<Text> advice) {
+    this(output, changed, kept, flaw, evidence, auditIds, next, advice, Text.EMPTY);
   }
 
   /** The whole answer. */
@@ -61,36 +77,43 @@ public record ActionAnswer(
   }
 
   /** The action came to its end, and nothing can be kept of its answer. */
-  public static ActionAnswer flawed(String flaw, boolean changed) {
+  public static ActionAnswer flawed(Text flaw, boolean changed) {
     return new ActionAnswer(
         new TreeMap<>(),
         changed,
         true,
-        Optional.of(flaw),
+        Optional.of(flaw.english()),
         Optional.empty(),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        flaw);
+  }
+
+  /** The same, for a team's own actions. */
+  public static ActionAnswer flawed(String flaw, boolean changed) {
+    return flawed(Text.literal(flaw), changed);
   }
 
   /** The same, and what was sealed. */
   public ActionAnswer sealed(String digest) {
     return new ActionAnswer(
-        output, changed, kept, flaw, Optional.of(digest), auditIds, next, advice);
+        output, changed, kept, flaw, Optional.of(digest), auditIds, next, advice, flawText);
   }
 
   /** The same, and what was sent for it. */
   public ActionAnswer audited(List<String> sent) {
-    return new ActionAnswer(output, changed, kept, flaw, evidence, sent, next, advice);
+    return new ActionAnswer(output, changed, kept, flaw, evidence, sent, next, advice, flawText);
   }
 
   /** The same, and what was read after it. */
   public ActionAnswer followedBy(List<NextAnswer> results) {
-    return new ActionAnswer(output, changed, kept, flaw, evidence, auditIds, results, advice);
+    return new ActionAnswer(
+        output, changed, kept, flaw, evidence, auditIds, results, advice, flawText);
   }
 
   /** The same, and what users have to do because of it. */
   public ActionAnswer advising(List<Text> lines) {
-    return new ActionAnswer(output, changed, kept, flaw, evidence, auditIds, next, lines);
+    return new ActionAnswer(output, changed, kept, flaw, evidence, auditIds, next, lines, flawText);
   }
 }

@@ -2,6 +2,8 @@ package dev.tasuki.attempt;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
 
 /** Whether a lost attempt had its effect. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "probe")
@@ -15,7 +17,33 @@ public sealed interface ProbeAnswer {
   record Happened(ActionAnswer answer) implements ProbeAnswer {}
 
   /** Asked after settling, by a fact that is conclusive. */
-  record DidNotHappen(String because) implements ProbeAnswer {}
+  record DidNotHappen(String because, @Beside Text becauseText) implements ProbeAnswer {
+    public DidNotHappen {
+      becauseText = Text.beside(because, becauseText);
+    }
 
-  record CannotTell(String because) implements ProbeAnswer {}
+    public DidNotHappen(Text because) {
+      this(because.english(), because);
+    }
+
+    /** For a team's own actions. */
+    public DidNotHappen(String because) {
+      this(because, Text.EMPTY);
+    }
+  }
+
+  record CannotTell(String because, @Beside Text becauseText) implements ProbeAnswer {
+    public CannotTell {
+      becauseText = Text.beside(because, becauseText);
+    }
+
+    public CannotTell(Text because) {
+      this(because.english(), because);
+    }
+
+    /** For a team's own actions. */
+    public CannotTell(String because) {
+      this(because, Text.EMPTY);
+    }
+  }
 }

@@ -136,7 +136,7 @@ public final class StarterApi {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new RunbookException(
-          RunbookError.STARTER_UNREACHABLE, "interrupted while asking the starter", e);
+          RunbookError.STARTER_UNREACHABLE, Text.of("sandbox.interrupted"), e);
     }
   }
 }

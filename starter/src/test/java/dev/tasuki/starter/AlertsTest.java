@@ -132,8 +132,8 @@ final class AlertsTest {
     HttpResponse<String> none = starter.post("/alerts/am", Optional.empty(), body);
     HttpResponse<String> unknown = starter.post("/alerts/nobody", ALERT_TOKEN, body);
     assertThat(List.of(wrong, none, unknown)).allMatch(answer -> answer.statusCode() == 401);
-    assertThat(wrong.body().replace("\\\"am\\\"", "X"))
-        .isEqualTo(unknown.body().replace("\\\"nobody\\\"", "X"));
+    assertThat(wrong.body().replaceAll("\\bam\\b", "X"))
+        .isEqualTo(unknown.body().replace("nobody", "X"));
     assertThat(starter.openRuns()).isEqualTo(before);
   }
 

@@ -68,7 +68,8 @@ public final class RecordingRun implements DynamicWorkflow {
         now += " as commander";
       }
       // The update's own id proves that the click became it.
-      return new Answer(true, Workflow.getCurrentUpdateInfo().orElseThrow().getUpdateId());
+      return new Answer(
+          true, Text.literal(Workflow.getCurrentUpdateInfo().orElseThrow().getUpdateId()));
     }
 
     @Override
@@ -91,7 +92,7 @@ public final class RecordingRun implements DynamicWorkflow {
     @Override
     public Answer answer(Signed<AnswerRecord> answer) {
       now = answer.body().person().name() + " answered " + answer.body().fields();
-      return new Answer(true, "noted");
+      return new Answer(true, Text.literal("noted"));
     }
 
     @Override
@@ -121,7 +122,7 @@ public final class RecordingRun implements DynamicWorkflow {
     @Override
     public Answer giveUpLock(Signed<TakeRecord> take) {
       now = "gave up " + take.body().key();
-      return new Answer(true, "taken");
+      return new Answer(true, Text.literal("taken"));
     }
 
     @Override
@@ -136,9 +137,9 @@ public final class RecordingRun implements DynamicWorkflow {
     public Answer command(Signed<CommandRecord> command) {
       if (command.body().wayOn() == WayOn.ABORT) {
         aborted = true;
-        return new Answer(true, "aborts");
+        return new Answer(true, Text.literal("aborts"));
       }
-      return new Answer(true, command.body().fields() + " " + command.body().proof());
+      return new Answer(true, Text.literal(command.body().fields() + " " + command.body().proof()));
     }
 
     @Override

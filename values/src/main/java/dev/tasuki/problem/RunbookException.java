@@ -1,12 +1,13 @@
 package dev.tasuki.problem;
 
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.Explained;
 
 /**
  * An error with its code, where a method cannot return it. The message follows the style of all
  * messages and holds no secret.
  */
-public final class RunbookException extends RuntimeException {
+public final class RunbookException extends RuntimeException implements Explained {
   private static final long serialVersionUID = 1L;
 
   private final RunbookError error;
@@ -23,6 +24,7 @@ public final class RunbookException extends RuntimeException {
     initCause(cause);
   }
 
+  /** For a team's own actions. Tasuki itself passes a {@link Text}. */
   public RunbookException(RunbookError error, String message) {
     this(error, Text.unkeyed(String.valueOf(message)));
   }
@@ -32,7 +34,7 @@ public final class RunbookException extends RuntimeException {
     initCause(cause);
   }
 
-  /** The message, for any language. */
+  @Override
   public Text text() {
     return text;
   }

@@ -62,11 +62,7 @@ public final class AccountAccess implements AwsAccess {
     } catch (SdkException e) {
       throw new RunbookException(
           AwsFailures.ofCredentials(e),
-          Text.of(
-              "aws.no-credentials",
-              call,
-              account.name(),
-              Text.unkeyed(ConfiguredAccounts.reason(e))));
+          Text.of("aws.no-credentials", call, account.name(), ConfiguredAccounts.reason(e)));
     }
   }
 

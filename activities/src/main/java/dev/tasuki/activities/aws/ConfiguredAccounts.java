@@ -215,7 +215,7 @@ public final class ConfiguredAccounts implements AutoCloseable {
                               as.credentialsProvider(
                                   StaticCredentialsProvider.create(credentials))));
       if (caller.account() == null || caller.arn() == null) {
-        throw SdkClientException.create("STS gave no readable answer");
+        throw SdkClientException.create(Text.of("sts.empty").english());
       }
       callers.put(key, caller);
     }
@@ -223,7 +223,7 @@ public final class ConfiguredAccounts implements AutoCloseable {
   }
 
   /** Why credentials could not be had. Other texts of AWS and of parsers may quote a token. */
-  static String reason(SdkException e) {
+  static Text reason(SdkException e) {
     // The SDK takes a proxy's refusal for an answer, though it has no request id.
     if (e instanceof AwsServiceException answer
         && (answer.statusCode() == ProxyRefusal.LOGIN_NEEDED
@@ -231,13 +231,13 @@ public final class ConfiguredAccounts implements AutoCloseable {
       return CauseText.of(new ProxyRefusal(answer.statusCode()));
     }
     if (e instanceof AwsServiceException answer && !ErrorCodes.of(answer).is("AccessDenied")) {
-      return "AWS answered %d %s".formatted(answer.statusCode(), ErrorCodes.of(answer).code());
+      return Text.of("aws.answered", answer.statusCode(), ErrorCodes.of(answer).code());
     }
     return new AwsFailures()
         .read(e)
         .or(() -> new NetworkFailures().read(e))
-        .map(TargetFailure::message)
-        .orElse("STS gave no readable answer");
+        .map(TargetFailure::text)
+        .orElse(Text.of("sts.empty"));
   }
 
   private <T extends SdkAutoCloseable> T open(T part) {

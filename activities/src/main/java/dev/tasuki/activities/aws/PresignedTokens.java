@@ -5,6 +5,7 @@ import dev.tasuki.configuration.TasukiConfiguration.Account;
 import dev.tasuki.configuration.targets.ClusterAccess.Login;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -89,9 +90,11 @@ public final class PresignedTokens implements EksTokens, AutoCloseable {
     try {
       return provider.resolveCredentials();
     } catch (SdkException e) {
-      Text owner = account.isEmpty() ? Text.of("worker-itself") : Text.of("the-account", account);
-      Text whose = login.role().map(role -> Text.of("for-role", owner, role)).orElse(owner);
-      Text why = Text.unkeyed(String.valueOf(e.getMessage()));
+      Text owner =
+          account.isEmpty() ? Text.of("identity.worker") : Text.of("identity.account", account);
+      Text whose =
+          login.role().map(role -> Text.of("identity.with-role", owner, role)).orElse(owner);
+      Text why = CauseText.message(e);
       throw new RunbookException(
           AwsFailures.ofCredentials(e),
           Text.of("eks.no-credentials", login.cluster(), whose, why),

@@ -3,6 +3,7 @@ package dev.tasuki.activities.aws;
 import dev.tasuki.configuration.systems.NamedSystem;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.util.Map;
@@ -46,7 +47,7 @@ public record PrometheusSigning(ConfiguredAccounts accounts, NamedSystem system)
     } catch (SdkException e) {
       throw new RunbookException(
           AwsFailures.ofCredentials(e),
-          Text.of("http.unasked", system.name(), Text.unkeyed(String.valueOf(e.getMessage()))),
+          Text.of("http.unasked", system.name(), CauseText.message(e)),
           e);
     }
   }

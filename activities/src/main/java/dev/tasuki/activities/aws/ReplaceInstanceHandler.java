@@ -67,9 +67,8 @@ public final class ReplaceInstanceHandler implements PreparingHandler<Input, Out
             ReplaceInstance.INSTANCE_ID,
             member.instanceId(),
             ReplaceInstance.GROUP,
-            member.group(),
-            "line",
-            Text.of("instance.terminating", member.instanceId(), member.group()).english()));
+            member.group()),
+        Text.of("instance.terminating", member.instanceId(), member.group()));
     String activityId = aws.change(attempt, termination(input, member)).text("activity.activityId");
     return new Output(true, member.instanceId(), member.group(), activityId);
   }
@@ -110,7 +109,7 @@ public final class ReplaceInstanceHandler implements PreparingHandler<Input, Out
                         .map(NodeFields::instanceId)
                         .filter(id -> !id.isEmpty()));
     if (known.isEmpty()) {
-      return new ProbeAnswer.CannotTell(Text.of("instance.node-gone", input.node()).english());
+      return new ProbeAnswer.CannotTell(Text.of("instance.node-gone", input.node()));
     }
     String instanceId = known.get();
     Optional<Member> member = members.find(lost, instanceId);
@@ -119,15 +118,14 @@ public final class ReplaceInstanceHandler implements PreparingHandler<Input, Out
           ? happened(instanceId, member.get().group())
           : new ProbeAnswer.DidNotHappen(
               Text.of(
-                      "instance.lifecycle",
-                      instanceId,
-                      member.get().lifecycle(),
-                      member.get().group())
-                  .english());
+                  "instance.lifecycle",
+                  instanceId,
+                  member.get().lifecycle(),
+                  member.get().group()));
     }
     return members.ended(lost, instanceId)
         ? happened(instanceId, remembered(call, ReplaceInstance.GROUP).orElse(""))
-        : new ProbeAnswer.CannotTell(Text.of("instance.still-runs", instanceId).english());
+        : new ProbeAnswer.CannotTell(Text.of("instance.still-runs", instanceId));
   }
 
   private static ProbeAnswer happened(String instanceId, String group) {

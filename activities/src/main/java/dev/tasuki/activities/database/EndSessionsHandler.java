@@ -58,7 +58,7 @@ public record EndSessionsHandler(
             attempt,
             connection -> unchanged(SessionServer.of(database, connection, attempt), input));
     if (sessions.isEmpty()) {
-      return List.of(Text.of("nothing", Text.of("sessions.gone")));
+      return List.of(Text.of("effect.changes-nothing", Text.of("sessions.gone")));
     }
     SessionClients clients = SessionClients.of(database, clusters);
     List<Text> effects = new ArrayList<>();

@@ -335,7 +335,7 @@ public final class ActionActivity implements DynamicActivity {
         .numbered(info.getAttempt());
   }
 
-  private static void tell(ActionCall call, String line, ActivityExecutionContext context) {
+  private static void tell(ActionCall call, Text line, ActivityExecutionContext context) {
     String run = context.getInfo().getWorkflowId();
     try {
       context

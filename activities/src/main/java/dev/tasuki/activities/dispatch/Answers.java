@@ -13,6 +13,7 @@ import dev.tasuki.protocol.activity.Keeping;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -67,7 +68,7 @@ final class Answers {
           // It happened, and is not to be repeated: the run stores the answer once it can.
           return bounded(answer, facts);
         }
-        throw new RunbookException(RunbookError.EVIDENCE_LOST, String.valueOf(e.getMessage()), e);
+        throw new RunbookException(RunbookError.EVIDENCE_LOST, CauseText.message(e), e);
       }
     }
     ActionAnswer kept = bounded(kept(answer, facts, keeping), facts);
@@ -91,7 +92,7 @@ final class Answers {
           keeping.reduce(answer.output(), facts.schema().output()), answer.changed());
     } catch (RunbookException e) {
       // What happened has happened, whatever becomes of its answer.
-      return ActionAnswer.flawed(String.valueOf(e.getMessage()), answer.changed());
+      return ActionAnswer.flawed(CauseText.message(e), answer.changed());
     }
   }
 

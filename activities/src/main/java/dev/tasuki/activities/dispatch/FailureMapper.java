@@ -88,11 +88,11 @@ public final class FailureMapper {
    *
    * @param reset as {@link FailureDetails#reset}
    */
-  public static ApplicationFailure reset(String reset, String message) {
+  public static ApplicationFailure reset(String reset, Text message) {
     return built(
         new FailureDetails(
             RunbookError.RUN_RESET.id(),
-            plain(Text.unkeyed(message)),
+            plain(message),
             Optional.empty(),
             Optional.of(reset),
             Optional.empty()),
@@ -117,7 +117,8 @@ public final class FailureMapper {
       LOG.error("{} failed by a mistake of Tasuki itself", progress.activity(), thrown);
       return details(
           afterSending(RunbookError.INTERNAL_ERROR, progress),
-          Text.of("failed-by-mistake", progress.activity(), thrown.getClass().getSimpleName()),
+          Text.of(
+              "activity.internal-error", progress.activity(), thrown.getClass().getSimpleName()),
           Optional.empty());
     }
     return switch (read.get()) {

@@ -1,6 +1,8 @@
 package dev.tasuki.activities.dispatch;
 
+import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.runs.terminal.TerminalText;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -15,12 +17,12 @@ final class LineReports {
   private static final long FIRST_NANOS = Duration.ofSeconds(2).toNanos();
   private static final long BETWEEN_NANOS = Duration.ofSeconds(15).toNanos();
 
-  private final Consumer<String> run;
+  private final Consumer<Text> run;
   private final LongSupplier nanoClock;
   private long next;
   private String told = "";
 
-  LineReports(Consumer<String> run, LongSupplier nanoClock) {
+  LineReports(Consumer<Text> run, LongSupplier nanoClock) {
     this.run = run;
     this.nanoClock = nanoClock;
     this.next = nanoClock.getAsLong() + FIRST_NANOS;
@@ -28,13 +30,11 @@ final class LineReports {
 
   /** Looks at the progress that went out with a heartbeat. */
   void see(SortedMap<String, Object> progress) {
-    if (progress.get("line") instanceof String text && nanoClock.getAsLong() - next >= 0) {
-      String line = TerminalText.line(text);
-      if (!line.isEmpty() && !line.equals(told)) {
-        told = line;
-        next = nanoClock.getAsLong() + BETWEEN_NANOS;
-        run.accept(line);
-      }
+    Text line = LiveLine.in(progress).orElse(Text.EMPTY).rewritten(TerminalText::line);
+    if (nanoClock.getAsLong() - next >= 0 && !line.isEmpty() && !line.english().equals(told)) {
+      told = line.english();
+      next = nanoClock.getAsLong() + BETWEEN_NANOS;
+      run.accept(line);
     }
   }
 }

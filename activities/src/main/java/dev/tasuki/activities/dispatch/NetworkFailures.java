@@ -20,15 +20,14 @@ public final class NetworkFailures implements FailureReader {
   @Override
   public Optional<TargetFailure> read(Throwable thrown) {
     if (ProxyRefusal.in(thrown).isPresent()) {
-      return Optional.of(
-          new TargetFailure.Unsent(Text.of("network.unsent", Text.unkeyed(CauseText.of(thrown)))));
+      return Optional.of(new TargetFailure.Unsent(Text.of("network.unsent", CauseText.of(thrown))));
     }
     Throwable cause = thrown;
     boolean network = false;
     for (int depth = 0; cause != null && depth < DEPTH; depth++, cause = cause.getCause()) {
       if (neverLeft(cause)) {
         return Optional.of(
-            new TargetFailure.Unsent(Text.of("network.unsent", Text.unkeyed(CauseText.of(cause)))));
+            new TargetFailure.Unsent(Text.of("network.unsent", CauseText.of(cause))));
       }
       if (cause instanceof CertificateException) {
         return Optional.of(new TargetFailure.Unsent(Text.of("network.untrusted")));
@@ -37,8 +36,7 @@ public final class NetworkFailures implements FailureReader {
     }
     return network
         ? Optional.of(
-            new TargetFailure.Unanswered(
-                Text.of("network.unanswered", Text.unkeyed(CauseText.of(thrown)))))
+            new TargetFailure.Unanswered(Text.of("network.unanswered", CauseText.of(thrown))))
         : Optional.empty();
   }
 

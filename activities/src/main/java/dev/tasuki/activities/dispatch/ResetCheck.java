@@ -32,7 +32,7 @@ record ResetCheck(Optional<Instant> restoredAt) {
         : Optional.of(word.toString());
   }
 
-  static String inWords(String action) {
-    return Text.of("call.reset", action).english();
+  static Text inWords(String action) {
+    return Text.of("call.reset", action);
   }
 }

@@ -8,6 +8,7 @@ import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -40,10 +41,7 @@ public final class StepEvidence {
     } catch (PayloadStoreException e) {
       throw new RunbookException(
           RunbookError.TARGET_TRANSIENT,
-          Text.of(
-              "evidence.unwritten",
-              store.get().place(),
-              Text.unkeyed(String.valueOf(e.getMessage()))),
+          Text.of("evidence.unwritten", store.get().place(), CauseText.message(e)),
           e);
     }
   }

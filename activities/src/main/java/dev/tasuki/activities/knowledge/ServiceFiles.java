@@ -41,9 +41,9 @@ final class ServiceFiles {
       ServiceFolder.documents(file)
           .forEach(document -> add(SystemAnswer.of(system.name(), document), file));
     } catch (IOException | YamlEngineException | IllegalArgumentException e) {
-      throw unreadable(file, String.valueOf(e.getMessage()));
+      throw unreadable(file, CauseText.message(e));
     } catch (SystemFailure e) {
-      throw unreadable(file, "an entity needs kind and metadata.name, and lists as its relations");
+      throw unreadable(file, Text.of("services.invalid-entity"));
     }
   }
 
@@ -51,7 +51,7 @@ final class ServiceFiles {
     EntityName name = EntityName.of(entity);
     var _ = named(entity, "dependsOn", "consumesApis", "dependencyOf");
     if (entities.put(name, entity) != null) {
-      throw unreadable(file, "the entity %s is described twice".formatted(name.shown()));
+      throw unreadable(file, Text.of("services.duplicate-entity", name.shown()));
     }
   }
 
@@ -86,10 +86,13 @@ final class ServiceFiles {
         .toList();
   }
 
-  private RunbookException unreadable(Path file, String why) {
+  private RunbookException unreadable(Path file, Text why) {
     return new RunbookException(
         RunbookError.FILE_UNREADABLE,
         Text.of(
-            "services.unreadable", system.name(), file, Text.unkeyed(OutsideText.line(why, 300))));
+            "services.unreadable",
+            system.name(),
+            file,
+            why.rewritten(data -> OutsideText.line(data, 300))));
   }
 }

@@ -105,7 +105,7 @@ public record ApiHealthHandler(KubernetesClients clients, LongSupplier nanos)
               TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - began)));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RunbookException(RunbookError.CANCELLED, Text.of("interrupted-while-asking", path));
+      throw new RunbookException(RunbookError.CANCELLED, Text.of("api-health.interrupted", path));
     } catch (ExecutionException | TimeoutException e) {
       // No answer is what was asked about.
       return Optional.empty();

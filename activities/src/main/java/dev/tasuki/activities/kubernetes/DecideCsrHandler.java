@@ -46,7 +46,8 @@ public record DecideCsrHandler(KubernetesClients clients, InstantSource clock)
       boolean ours = Tree.text(decided.get(), "message").equals(mark(attempt));
       return Prepared.nothing(
           facts(read),
-          certificate.effects(Text.of("nothing", Text.of("csr.decided")), asks(read)),
+          certificate.effects(
+              Text.of("effect.changes-nothing", Text.of("csr.decided")), asks(read)),
           output(ours, read, read),
           ours);
     }
@@ -89,12 +90,7 @@ public record DecideCsrHandler(KubernetesClients clients, InstantSource clock)
     if (!found.equals(expected)) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          Text.of(
-              "certificatesigningrequest-not-nothing",
-              input.request(),
-              what,
-              AnswerLimits.text(found),
-              expected));
+          Text.of("csr.other-value", input.request(), what, AnswerLimits.text(found), expected));
     }
   }
 
@@ -109,7 +105,7 @@ public record DecideCsrHandler(KubernetesClients clients, InstantSource clock)
             flaw -> {
               throw new RunbookException(
                   RunbookError.TARGET_INVALID,
-                  Text.of("certificatesigningrequest-not-be", input.request(), flaw));
+                  Text.of("csr.not-approvable", input.request(), flaw));
             });
   }
 
@@ -126,7 +122,7 @@ public record DecideCsrHandler(KubernetesClients clients, InstantSource clock)
         throw new RunbookException(
             RunbookError.TARGET_CONFLICT,
             Text.of(
-                "certificatesigningrequest-already-which",
+                "csr.already-decided",
                 input.request(),
                 type,
                 AnswerLimits.message(Tree.text(condition, "message"))));

@@ -69,7 +69,7 @@ final class RequestedCertificate {
             Text.of(
                 "csr.key",
                 key(asked),
-                asked.authority() ? Text.of("csr.ca") : Text.of("no-ca"),
+                asked.authority() ? Text.of("csr.ca") : Text.of("csr.no-authority"),
                 new BoundedTexts(asked.others()).text(FACT)));
         lines.add(asks);
         lines.addAll(names.subList(first, names.size()));

@@ -8,6 +8,7 @@ import dev.tasuki.attempt.ActionCall;
 import dev.tasuki.problem.ErrorCategory;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.ActivityNames;
+import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.protocol.incident.IncidentTold;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
@@ -117,7 +118,7 @@ final class Deliveries {
     ApplicationFailure failure =
         FAILURES.map(e, new FailureMapper.Progress(ActivityNames.INCIDENT_NOTICE, false, sent));
     ErrorCategory category = RunbookError.byId(failure.getType()).orElseThrow().category();
-    Text why = Text.unkeyed(failure.getOriginalMessage());
+    Text why = failure.getDetails().get(0, FailureDetails.class).messageText();
     if (category.passing() && attempt.call().attempt() < mostAttempts) {
       passing = Optional.of(e);
       // A page whose answer was lost may have arrived.

@@ -84,7 +84,10 @@ record PagedNotices(
     IncidentNotice notice = delivery.notice();
     boolean paged =
         groups.trigger(
-            Audience.group(name, people.people()), notice.key(), summary, texts.link(delivery));
+            Audience.group(name, people.people()),
+            notice.key(),
+            Text.literal(summary),
+            texts.link(delivery));
     if (!paged && notice.round() <= 1) {
       deliveries.miss(Text.of("notice.no-pager", name));
     }

@@ -42,7 +42,7 @@ public final class SystemFailure extends RuntimeException {
           switch (e) {
             case SystemFailure failed -> failed.how.text();
             case RunbookException known -> known.text();
-            default -> Text.unkeyed(CauseText.of(e));
+            default -> CauseText.of(e);
           };
       throw HttpFailures.unanswered(why);
     }

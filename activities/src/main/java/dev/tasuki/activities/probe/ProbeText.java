@@ -39,7 +39,7 @@ final class ProbeText {
   /** Why there was no answer. */
   static String error(Exception failure, String secret) {
     if (ProxyRefusal.in(failure).isPresent()) {
-      return CauseText.of(failure);
+      return CauseText.of(failure).english();
     }
     List<Throwable> causes = Throwables.getCausalChain(failure);
     for (Throwable cause : causes) {

@@ -12,6 +12,7 @@ import dev.tasuki.protocol.incident.IncidentDelivery;
 import dev.tasuki.protocol.incident.IncidentTold;
 import dev.tasuki.slack.incident.IncidentMessages;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,7 @@ public final class IncidentPosts {
         if (!e.channelUnusable()) {
           throw e;
         }
-        why = Text.unkeyed(String.valueOf(e.getMessage()));
+        why = CauseText.message(e);
       }
     }
     return new IncidentTold(List.of(), List.of(why), Optional.empty());

@@ -13,6 +13,7 @@ import dev.tasuki.slack.run.MessageContext;
 import dev.tasuki.slack.run.Wait;
 import dev.tasuki.slack.run.WaitKey;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -52,7 +53,8 @@ final class PagerFallback {
                 texts.language());
         page(
             restricted(
-                new PageRequest(announcement.run(), key, need.groups(), summary), announcement));
+                new PageRequest(announcement.run(), key, need.groups(), Text.literal(summary)),
+                announcement));
       }
     }
   }
@@ -68,10 +70,10 @@ final class PagerFallback {
     }
     try {
       Paged paged =
-          around.pager().apply(new PageRequest(page.run(), page.key(), left, page.summary()));
+          around.pager().apply(new PageRequest(page.run(), page.key(), left, page.summaryText()));
       Stream.concat(paged.groups().stream(), paged.without().stream())
           .forEach(group -> settled.put(List.of(page.key(), group), true));
-      paged.failed().forEach(failed -> warn(page, failed.sentence()));
+      paged.failed().forEach(failed -> warn(page, failed.sentence().english()));
     } catch (RunbookException e) {
       warn(page, String.valueOf(e.getMessage()));
     }
@@ -89,7 +91,7 @@ final class PagerFallback {
     return announcement
         .occasion()
         .flatMap(Occasion::restrictedTo)
-        .map(group -> new PageRequest(page.run(), page.key(), List.of(group), page.summary()))
+        .map(group -> new PageRequest(page.run(), page.key(), List.of(group), page.summaryText()))
         .orElse(page);
   }
 

@@ -78,8 +78,7 @@ public final class PostMessageHandler implements PreparingHandler<Input, Output>
         return new ProbeAnswer.Happened(new ActionAnswer(Json.tree(output), true));
       }
     }
-    return new ProbeAnswer.DidNotHappen(
-        Text.of("slack.no-message", places.getFirst().channel()).english());
+    return new ProbeAnswer.DidNotHappen(Text.of("slack.no-message", places.getFirst().channel()));
   }
 
   private static SortedMap<String, Object> facts(SlackApi.Place place) {

@@ -49,7 +49,8 @@ public final class SlackFailures implements FailureReader {
     Text message = Text.of("slack.status", method, status);
     return new SlackFailure(
         status >= SERVER_ERRORS
-            ? new TargetFailure.Unanswered(Text.join("; ", message, Text.of("may-have-had")))
+            ? new TargetFailure.Unanswered(
+                Text.join("; ", message, Text.of("slack.may-have-effect")))
             : new TargetFailure.Refused(RunbookError.TARGET_INVALID, message, Optional.empty()),
         e);
   }
@@ -58,7 +59,7 @@ public final class SlackFailures implements FailureReader {
   static SlackFailure unanswered(String method, IOException e) {
     if (ProxyRefusal.in(e).isPresent()) {
       return new SlackFailure(
-          new TargetFailure.Unsent(Text.of("network.unsent", Text.unkeyed(CauseText.of(e)))), e);
+          new TargetFailure.Unsent(Text.of("network.unsent", CauseText.of(e))), e);
     }
     boolean unsent =
         e instanceof ConnectException

@@ -90,7 +90,7 @@ public final class TellNotice implements EngineActivity<NoticeRequest, NoticeTol
     String reason =
         notice
             .error()
-            .map(error -> ErrorText.of(error, notice.why(), language) + " (" + error.id() + ")")
+            .map(error -> ErrorText.of(error, notice.whyText(), language) + " (" + error.id() + ")")
             .orElseGet(notice::why);
     String why = messages.text("notice.why", SlackText.line(reason, LONGEST));
     String next = messages.text(kind + ".next", SlackText.code(notice.command(), LONGEST));

@@ -126,7 +126,7 @@ public final class ReachableTargets implements Trust.TargetRule {
         .noneMatch(target -> place.apply(target).equals(name))) {
       throw new RunbookException(
           RunbookError.TARGET_NOT_ALLOWED,
-          Text.of("integration-may-not", integration, name, integration));
+          Text.of("integration.target-not-allowed", integration, name, integration));
     }
   }
 }

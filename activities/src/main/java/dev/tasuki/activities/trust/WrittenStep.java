@@ -46,7 +46,7 @@ record WrittenStep(Optional<Risk> risk, boolean aside) {
             : List.of();
     if (written.isEmpty() && origins.isEmpty()) {
       throw SignedStarts.unproven(
-          Text.of("definition-calls-no", runbook.definition().id(), action, call.step()));
+          Text.of("definition.no-such-call", runbook.definition().id(), action, call.step()));
     }
     // A name may stand in several blocks; one of its places has to fit.
     List<Optional<String>> strangers =

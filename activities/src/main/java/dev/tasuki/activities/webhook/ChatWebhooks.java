@@ -104,7 +104,9 @@ public final class ChatWebhooks {
       return http.get().send(request, ANSWER, 0).status();
     } catch (IOException e) {
       // A cause may quote the address, and causes reach the history.
-      String cause = CauseText.of(e).replace(request.url().toString(), request.url().host());
+      Text cause =
+          CauseText.of(e)
+              .rewritten(data -> data.replace(request.url().toString(), request.url().host()));
       throw new RunbookException(
           RunbookError.TARGET_TRANSIENT, Text.of("webhook.unanswered", chat.name(), cause));
     }

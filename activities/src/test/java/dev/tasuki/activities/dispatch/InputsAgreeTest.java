@@ -13,6 +13,7 @@ import dev.tasuki.runbook.input.ChangedInputs;
 import dev.tasuki.runbook.input.GivenInputs;
 import dev.tasuki.runbook.input.Inputs;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.SourceText;
@@ -76,9 +77,9 @@ class InputsAgreeTest {
             "check",
             ofCheck(with),
             "held run",
-            new ChangedInputs(CATALOGUE).complaints(ACTION, new TreeMap<>(), with),
+            Text.inEnglish(new ChangedInputs(CATALOGUE).complaints(ACTION, new TreeMap<>(), with)),
             "test",
-            new GivenInputs(CATALOGUE).complaints(ACTION, with),
+            Text.inEnglish(new GivenInputs(CATALOGUE).complaints(ACTION, with)),
             "worker",
             ofWorker(with));
     complaints.forEach(

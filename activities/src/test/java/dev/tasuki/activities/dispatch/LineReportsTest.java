@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 class LineReportsTest {
   private final List<String> told = new ArrayList<>();
   private long nanos;
-  private final LineReports reports = new LineReports(told::add, () -> nanos);
+  private final LineReports reports =
+      new LineReports(line -> told.add(line.english()), () -> nanos);
 
   @Test
   void whatIsOverInAMomentIsNotTold() {

@@ -64,8 +64,8 @@ class ShippedEffectsTest {
 
         class Careless {
           void prepare(boolean all, String name) {
-            Prepared.change(null, List.of(Text.of("reads"), Text.literal(name)), null);
-            Prepared.change(null, List.of(Text.of("reads"), name), null);
+            Prepared.change(null, List.of(Text.of("effect.reads-only"), Text.literal(name)), null);
+            Prepared.change(null, List.of(Text.of("effect.reads-only"), name), null);
             Prepared.inSteps(null, () -> all ? List.of(Text.EMPTY) : List.of("one"), null);
             Prepared.nothing(null, List.of(Text.literal("does it")), "", false);
             Prepared.nothing(null, List.of(Text.unkeyed(name)), "", false);
@@ -76,7 +76,7 @@ class ShippedEffectsTest {
 
     assertThat(withoutKey(List.of(Files.writeString(folder.resolve("Careless.java"), source))))
         .containsExactly(
-            "List.of(Text.of(\"reads\"), name)",
+            "List.of(Text.of(\"effect.reads-only\"), name)",
             "List.of(\"one\")",
             "Text.literal(\"does it\")",
             "Text.unkeyed(name)",

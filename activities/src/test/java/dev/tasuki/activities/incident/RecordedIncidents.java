@@ -9,6 +9,7 @@ import dev.tasuki.incidents.rule.IncidentRules;
 import dev.tasuki.incidents.rule.IncidentSeverity;
 import dev.tasuki.protocol.incident.IncidentAccess;
 import dev.tasuki.runs.signed.Answer;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +80,7 @@ public final class RecordedIncidents implements IncidentAccess {
 
   @Override
   public Answer order(RunReference run, String incident, IncidentCommand command, String key) {
-    return new Answer(told.putIfAbsent(key, command) == null, "");
+    return new Answer(told.putIfAbsent(key, command) == null, Text.EMPTY);
   }
 
   @Override

@@ -18,7 +18,7 @@ import dev.tasuki.runbook.library.LeftOutRunbooks;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Severity;
 import dev.tasuki.values.yaml.YamlWriter;
 import java.util.ArrayList;
@@ -173,7 +173,7 @@ public final class PermissionsCommand extends LibraryCommand {
       return Json.write(needs) + "\n";
     }
     List<String> said =
-        needs.stream().map(need -> Sentences.in(need, terminal().language())).toList();
+        needs.stream().map(need -> Text.ofContract(need).in(terminal().language())).toList();
     return needs.isEmpty() ? text("permissions.none") + "\n" : String.join("\n", said) + "\n";
   }
 

@@ -11,7 +11,6 @@ import dev.tasuki.protocol.api.ReadinessReport;
 import dev.tasuki.protocol.api.ScheduleRequest;
 import dev.tasuki.protocol.api.ScheduleSummary;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Sentences;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -44,7 +43,7 @@ public final class SchedulesCommand extends ServerCommand {
         Long.toString(one.skipped() + one.missed()),
         text(
             "schedules." + one.state().name().toLowerCase(Locale.ROOT),
-            TerminalText.line(Sentences.in(one.note(), terminal().language()))));
+            TerminalText.line(one.noteText().in(terminal().language()))));
   }
 
   @Command(

@@ -17,7 +17,6 @@ import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.SigningKeys;
 import dev.tasuki.runs.view.RunAttribute;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,7 +92,7 @@ public final class SetupCommand extends ConfiguredCommand {
       }
       return result.damaged().isEmpty();
     } catch (IOException e) {
-      tell("setup.copy.failed", Sentences.in(CauseText.ofFile(e), terminal().language()));
+      tell("setup.copy.failed", CauseText.ofFile(e).in(terminal().language()));
       return false;
     }
   }

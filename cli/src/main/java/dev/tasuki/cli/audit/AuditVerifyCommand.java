@@ -11,7 +11,7 @@ import dev.tasuki.journal.store.CopyingStore;
 import dev.tasuki.journal.store.JournalFolder;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,16 +84,12 @@ final class AuditVerifyCommand extends JournalCommand {
       TerminalCommand command,
       Output output,
       Record result,
-      List<String> flaws,
+      List<Text> flaws,
       List<String> intact) {
     Terminal terminal = command.terminal();
     List<String> damaged =
         flaws.stream()
-            .map(
-                flaw ->
-                    RunbookError.JOURNAL_DAMAGED.id()
-                        + ": "
-                        + Sentences.in(flaw, terminal.language()))
+            .map(flaw -> RunbookError.JOURNAL_DAMAGED.id() + ": " + flaw.in(terminal.language()))
             .toList();
     terminal.print(
         (output == Output.json

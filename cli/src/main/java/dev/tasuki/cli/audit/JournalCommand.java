@@ -12,6 +12,7 @@ import dev.tasuki.journal.store.Journals;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -54,8 +55,7 @@ abstract class JournalCommand extends ConfiguredCommand {
     try (JournalStore store = Journals.store(location, Secrets.of(terminal().environment()))) {
       return read(store, configuration);
     } catch (IOException | UncheckedIOException e) {
-      throw new RunbookException(
-          RunbookError.JOURNAL_UNREACHABLE, "the journal cannot be read: " + e, e);
+      throw new RunbookException(RunbookError.JOURNAL_UNREACHABLE, Text.of("journal.unread", e), e);
     }
   }
 

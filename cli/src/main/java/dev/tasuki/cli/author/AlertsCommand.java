@@ -12,7 +12,6 @@ import dev.tasuki.configuration.alert.AlertSettings;
 import dev.tasuki.configuration.installation.Program;
 import dev.tasuki.protocol.api.AlertEntry;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Sentences;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -72,7 +71,7 @@ public final class AlertsCommand extends ServerCommand {
     AlertEntry.Case what = entry.what();
     String why =
         (what.runbook().isEmpty() ? "" : what.runbook() + ": ")
-            + Sentences.in(entry.message(), terminal().language());
+            + entry.messageText().in(terminal().language());
     listing.row(
         Stream.of(
                 time(entry.last()),

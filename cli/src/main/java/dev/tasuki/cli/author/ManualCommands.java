@@ -12,9 +12,11 @@ import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.Values;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -42,10 +44,12 @@ final class ManualCommands {
    */
   record Line(String text, boolean typed) {}
 
+  private final Locale language;
   private final Catalogue catalogue;
   private final Bindings bindings;
 
-  ManualCommands(Catalogue catalogue, Bindings bindings) {
+  ManualCommands(Locale language, Catalogue catalogue, Bindings bindings) {
+    this.language = language;
     this.catalogue = catalogue;
     this.bindings = bindings;
   }
@@ -66,7 +70,11 @@ final class ManualCommands {
     List<String> manual =
         contract.choose(with) instanceof ContractFacts facts ? facts.manual() : contract.manual();
     return manual.stream()
-        .map(line -> new Line(filled(line, input, with), Character.isLowerCase(line.charAt(0))))
+        .map(
+            line ->
+                Character.isLowerCase(line.charAt(0))
+                    ? new Line(filled(line, input, with), true)
+                    : new Line(filled(Text.ofContract(line).in(language), input, with), false))
         .toList();
   }
 

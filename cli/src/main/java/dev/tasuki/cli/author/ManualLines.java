@@ -17,10 +17,8 @@ import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedSteps;
-import dev.tasuki.values.message.KnownSentences;
-import dev.tasuki.values.message.KnownSentences.Semicolons;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.util.List;
 import java.util.Locale;
@@ -35,9 +33,6 @@ import java.util.stream.Collectors;
  * asked, checked, chosen and waited for as comments.
  */
 final class ManualLines {
-  /** Apart from other sentences, since the texts of runbooks begin with the same words. */
-  private static final KnownSentences BY_HAND =
-      KnownSentences.of(ManualLines.class, List.of("byhand"), List.of(), Semicolons.MAY_BE_DATA);
 
   private final Catalogue catalogue;
   private final PinnedRunbook runbook;
@@ -59,6 +54,7 @@ final class ManualLines {
     this.texts = texts;
     this.commands =
         new ManualCommands(
+            texts.language(),
             catalogue,
             Bindings.of(
                 Map.of(
@@ -92,7 +88,8 @@ final class ManualLines {
     ManualCommands outside = commands;
     SortedMap<String, Object> unknown = new TreeMap<>();
     guard.parameters().forEach(one -> unknown.put(one.name(), "<" + one.name() + ">"));
-    commands = new ManualCommands(catalogue, Bindings.of(Map.of("params", unknown)));
+    commands =
+        new ManualCommands(texts.language(), catalogue, Bindings.of(Map.of("params", unknown)));
     steps(guard.steps());
     commands = outside;
   }
@@ -151,7 +148,7 @@ final class ManualLines {
       case Step.Block block -> {
         comment(texts.text("manual.block", block.block()));
         ManualCommands outside = commands;
-        commands = new ManualCommands(catalogue, outside.inside(block));
+        commands = new ManualCommands(texts.language(), catalogue, outside.inside(block));
         steps(block.steps());
         commands = outside;
         end(block);
@@ -290,13 +287,13 @@ final class ManualLines {
           texts.text(
               "manual.none",
               step.action(),
-              Sentences.in(commands.contract(step.action()).summary(), texts.language())));
+              Text.ofContract(commands.contract(step.action()).summary()).in(texts.language())));
     }
     for (Line line : typed) {
       if (line.typed() && !undoing) {
         lines.append(line.text()).append('\n');
       } else {
-        comment(said(line));
+        comment(line.text());
       }
     }
 
@@ -313,12 +310,6 @@ final class ManualLines {
                             shown(until.within()))
                         + stable(until)));
     undo(step);
-  }
-
-  private String said(Line line) {
-    return line.typed() || !texts.language().getLanguage().equals("ja")
-        ? line.text()
-        : BY_HAND.japanese(line.text()).orElse(line.text());
   }
 
   private String stable(Until until) {
@@ -341,7 +332,7 @@ final class ManualLines {
         }
       }
     } else {
-      commands.inverse(step).forEach(line -> comment(texts.text("manual.undo", said(line))));
+      commands.inverse(step).forEach(line -> comment(texts.text("manual.undo", line.text())));
     }
   }
 

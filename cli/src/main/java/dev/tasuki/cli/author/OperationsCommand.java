@@ -14,7 +14,7 @@ import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
 import dev.tasuki.cli.TextTable;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Locale;
@@ -122,7 +122,7 @@ public final class OperationsCommand extends TerminalCommand {
           text(
               by.asked() ? "operations.undo.asked" : "operations.undo.by",
               String.valueOf(by.constants().get("operation")));
-      case Inverse.NotNeeded none -> Sentences.in(none.why(), terminal().language());
+      case Inverse.NotNeeded none -> Text.ofContract(none.why()).in(terminal().language());
       case Inverse.Unknown _ -> text("operations.undo.unknown");
     };
   }

@@ -18,7 +18,7 @@ import dev.tasuki.runbook.plan.PlannedStep;
 import dev.tasuki.runbook.plan.PlannedSteps;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.Values;
 import java.util.List;
@@ -146,7 +146,8 @@ final class RunbookText {
           .forEach(
               permission ->
                   needs.add(
-                      Sentences.in(PermissionsCommand.written(permission), texts.language())));
+                      Text.ofContract(PermissionsCommand.written(permission))
+                          .in(texts.language())));
     }
     if (!needs.isEmpty()) {
       text.line(0, "");

@@ -8,7 +8,6 @@ import dev.tasuki.cli.SecretFile;
 import dev.tasuki.cli.settings.EditedYaml;
 import dev.tasuki.cli.settings.SettingsFile;
 import dev.tasuki.runs.terminal.TerminalText;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
@@ -92,7 +91,7 @@ public final class InitCommand extends ConfiguredCommand {
           text(
               "init.failed",
               String.valueOf(e.getMessage()),
-              Sentences.in(CauseText.ofFile(e), terminal().language())),
+              CauseText.ofFile(e).in(terminal().language())),
           e);
     }
     return ExitCode.DONE;

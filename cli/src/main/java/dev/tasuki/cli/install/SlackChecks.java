@@ -12,7 +12,6 @@ import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -131,10 +130,7 @@ final class SlackChecks implements AutoCloseable {
     } catch (IOException e) {
       throw new CliException(
           ExitCode.CANNOT_REACH,
-          command.text(
-              "slack.unreachable",
-              api,
-              Sentences.in(CauseText.of(e), command.terminal().language())),
+          command.text("slack.unreachable", api, CauseText.of(e).in(command.terminal().language())),
           e);
     }
   }

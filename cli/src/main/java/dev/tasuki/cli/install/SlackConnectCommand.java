@@ -11,7 +11,6 @@ import dev.tasuki.configuration.secret.Secrets;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.values.json.Json;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.ShortList;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
@@ -226,7 +225,7 @@ public final class SlackConnectCommand extends ConfiguredCommand {
     } catch (IOException e) {
       throw new CliException(
           ExitCode.WRONG_USAGE,
-          text("slack.token-file", Sentences.in(CauseText.ofFile(e), terminal().language())),
+          text("slack.token-file", CauseText.ofFile(e).in(terminal().language())),
           e);
     }
   }

@@ -3,7 +3,6 @@ package dev.tasuki.cli.settings;
 import dev.tasuki.cli.CliException;
 import dev.tasuki.cli.ExitCode;
 import dev.tasuki.cli.TerminalCommand;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,9 +100,7 @@ public record SettingsFile(Path file, TerminalCommand command) {
     return new CliException(
         ExitCode.NO,
         command.text(
-            "settings.failed",
-            file,
-            Sentences.in(CauseText.ofFile(cause), command.terminal().language())),
+            "settings.failed", file, CauseText.ofFile(cause).in(command.terminal().language())),
         cause);
   }
 }

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
 import dev.tasuki.cli.CommandRun;
-import dev.tasuki.values.message.KnownSentences;
-import dev.tasuki.values.message.KnownSentences.Semicolons;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,14 +67,11 @@ class ManualInWordsTest {
 
   @Test
   void allWordsOfTheCatalogueHaveJapaneseOnes() {
-    KnownSentences known =
-        KnownSentences.of(ManualLines.class, List.of("byhand"), List.of(), Semicolons.MAY_BE_DATA);
+
     assertThat(StandardCatalogue.get().all().stream().flatMap(action -> action.manual().stream()))
         .filteredOn(line -> !Character.isLowerCase(line.charAt(0)))
         .hasSizeGreaterThan(10)
-        .map(line -> line.replaceAll("\\$\\{[^}]*}", "1"))
-        .allSatisfy(
-            line ->
-                assertThat(known.japanese(line).orElse(line)).doesNotContainPattern("\\b[a-z]"));
+        .map(line -> Text.ofContract(line).in(Locale.JAPANESE).replaceAll("\\$\\{[^}]*}", "1"))
+        .allSatisfy(line -> assertThat(line).doesNotContainPattern("\\b[a-z]"));
   }
 }

@@ -70,7 +70,8 @@ public record IncidentSettings(
   public void checkForDrills(String target) {
     if (!forDrills(target)) {
       throw new RunbookException(
-          RunbookError.NOT_ALLOWED, Text.of("unmarked", ShortText.of(VisibleText.of(target), 60)));
+          RunbookError.NOT_ALLOWED,
+          Text.of("drill.target-not-marked", ShortText.of(VisibleText.of(target), 60)));
     }
   }
 

@@ -65,12 +65,10 @@ public record OutsideShifts(
               .orElseGet(
                   () ->
                       new PagerShifts(
-                          source.id(),
-                          List.of(),
-                          Optional.of(Text.of("on-call.not-yet").english())));
+                          source.id(), List.of(), Optional.of(Text.of("on-call.not-yet"))));
       read.failure()
           .ifPresent(
-              why -> unread.add(Text.of("on-call.pager-unread", source.id(), Text.unkeyed(why))));
+              _ -> unread.add(Text.of("on-call.pager-unread", source.id(), read.failureText())));
       for (PagerShifts.Entry entry : read.entries()) {
         Optional<String> member = memberOf(entry, people);
         (member.isPresent() ? paged : strangers)

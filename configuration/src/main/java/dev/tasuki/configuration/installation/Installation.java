@@ -145,12 +145,8 @@ public final class Installation {
   private RunbookException missing(String module, Path file) {
     return new RunbookException(
         RunbookError.TOOL_MISSING,
-        "the %s is not there: \"%s\" is missing; %s"
-            .formatted(
-                module,
-                file,
-                unpacked
-                    ? "unpack the archive of this release again"
-                    : "run \"mvn -DskipTests package\" in \"" + home + "\""));
+        unpacked
+            ? Text.of("installation.archive-incomplete", module, file)
+            : Text.of("installation.not-built", module, file, home));
   }
 }

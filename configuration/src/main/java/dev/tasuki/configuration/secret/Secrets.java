@@ -2,6 +2,7 @@ package dev.tasuki.configuration.secret;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -59,18 +60,13 @@ public final class Secrets {
     if (text.startsWith(FILE)) {
       return fromFile(text.substring(FILE.length()));
     }
-    throw unresolved(
-        "a secret reference is neither env:NAME nor file:/path; write one of them in tasuki.yml",
-        null);
+    throw unresolved(Text.of("secret.wrong-reference"), null);
   }
 
   private String fromEnvironment(String name) {
     String value = environment.apply(name);
     if (value == null || value.isEmpty()) {
-      throw unresolved(
-          "the environment variable \"%s\" that tasuki.yml names is not set; set it"
-              .formatted(name),
-          null);
+      throw unresolved(Text.of("secret.unset", name), null);
     }
     return value;
   }
@@ -80,26 +76,19 @@ public final class Secrets {
       Path file = Path.of(name);
       refuseIfOpen(file);
       if (Files.size(file) > LARGEST_BYTES) {
-        throw unresolved("the secret file \"%s\" is larger than 64 KiB".formatted(name), null);
+        throw unresolved(Text.of("secret.file.large", name), null);
       }
       String value = withoutLineEnd(Files.readString(file));
       if (value.isEmpty()) {
-        throw unresolved("the secret file \"%s\" is empty".formatted(name), null);
+        throw unresolved(Text.of("secret.file.empty", name), null);
       }
       return value;
     } catch (NoSuchFileException e) {
-      throw unresolved(
-          "the secret file \"%s\" that tasuki.yml names does not exist".formatted(name), e);
+      throw unresolved(Text.of("secret.file.none", name), e);
     } catch (AccessDeniedException e) {
-      throw unresolved(
-          "the secret file \"%s\" that tasuki.yml names may not be read by \"%s\""
-              .formatted(name, System.getProperty("user.name", "")),
-          e);
+      throw unresolved(Text.of("secret.file.denied", name, System.getProperty("user.name", "")), e);
     } catch (IOException | InvalidPathException e) {
-      throw unresolved(
-          "the secret file \"%s\" that tasuki.yml names cannot be read (%s)"
-              .formatted(name, CauseText.ofFile(e)),
-          e);
+      throw unresolved(Text.of("secret.file.unreadable", name, CauseText.ofFile(e)), e);
     }
   }
 
@@ -109,10 +98,7 @@ public final class Secrets {
     }
     for (PosixFilePermission permission : Files.getPosixFilePermissions(file)) {
       if (OF_ALL.contains(permission)) {
-        throw unresolved(
-            "the secret file \"%s\" can be read or written by everybody; run chmod o-rwx %s"
-                .formatted(file, file),
-            null);
+        throw unresolved(Text.of("secret.file.open", file, file), null);
       }
     }
   }
@@ -124,7 +110,7 @@ public final class Secrets {
     return text.endsWith("\n") ? text.substring(0, text.length() - 1) : text;
   }
 
-  private static RunbookException unresolved(String message, @Nullable Exception cause) {
+  private static RunbookException unresolved(Text message, @Nullable Exception cause) {
     return cause == null
         ? new RunbookException(RunbookError.SECRET_UNRESOLVED, message)
         : new RunbookException(RunbookError.SECRET_UNRESOLVED, message, cause);

@@ -101,6 +101,6 @@ public sealed interface ValueSource {
   private static RunbookException unreadable(ValueSource source, IOException cause) {
     return new RunbookException(
         RunbookError.SECRET_UNRESOLVED,
-        Text.of("temporal.unreadable", source.where(), Text.unkeyed(CauseText.of(cause))));
+        Text.of("temporal.unreadable", source.where(), CauseText.of(cause)));
   }
 }

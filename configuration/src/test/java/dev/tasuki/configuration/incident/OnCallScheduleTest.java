@@ -78,7 +78,8 @@ final class OnCallScheduleTest {
 
   private static OnCallBoard pagerDuty(String mail, Optional<String> failure) {
     var entry = new PagerShifts.Entry("Ben Ito", PagerShifts.digestOf(mail), hour(0), hour(8));
-    return new OnCallBoard(List.of(), List.of(new PagerShifts("PI7DH85", List.of(entry), failure)));
+    return new OnCallBoard(
+        List.of(), List.of(new PagerShifts("PI7DH85", List.of(entry), failure.map(Text::literal))));
   }
 
   /**

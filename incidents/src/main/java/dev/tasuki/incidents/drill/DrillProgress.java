@@ -1,6 +1,8 @@
 package dev.tasuki.incidents.drill;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -31,10 +33,12 @@ public record DrillProgress(
     Optional<Ending> ending,
     Optional<DrillScore> score,
     List<String> left,
-    boolean over) {
+    boolean over,
+    @Beside List<Text> leftTexts) {
   public DrillProgress {
     faults = List.copyOf(faults);
     left = List.copyOf(left);
+    leftTexts = Text.beside(left, leftTexts);
   }
 
   /** Why a drill ended. */
@@ -57,5 +61,13 @@ public record DrillProgress(
   }
 
   /** The detail says who aborted it, or what failed; otherwise it is empty. */
-  public record Ending(Why why, String detail) {}
+  public record Ending(Why why, String detail, @Beside Text detailText) {
+    public Ending {
+      detailText = Text.beside(detail, detailText);
+    }
+
+    public Ending(Why why, Text detail) {
+      this(why, detail.english(), detail);
+    }
+  }
 }

@@ -2,7 +2,6 @@ package dev.tasuki.incidents.drill;
 
 import dev.tasuki.incidents.text.IncidentText;
 import dev.tasuki.incidents.text.Wording;
-import dev.tasuki.values.message.Text;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
@@ -39,8 +38,7 @@ public final class DrillText {
                     words.ifAny("drill.incident", drill.incident()),
                     words.ifAny("drill.faults", String.join(", ", drill.faults())))),
             words.section(
-                "drill.left",
-                drill.left().stream().map(it -> words.text("plain", Text.unkeyed(it)))),
+                "drill.left", drill.leftTexts().stream().map(it -> words.text("plain", it))),
             words.section(
                 "drill.score",
                 drill.score().stream().flatMap(score -> score(score, last(drills), words))),
@@ -55,8 +53,7 @@ public final class DrillText {
   public static String ending(DrillProgress.Ending ending, Wording words) {
     boolean failed = ending.why() == DrillProgress.Why.INJECT_FAILED;
     return words.text(
-        "drill.ended." + ending.why().word(),
-        failed ? Text.unkeyed(ending.detail()) : ending.detail());
+        "drill.ended." + ending.why().word(), failed ? ending.detailText() : ending.detail());
   }
 
   /** The score for those who practised: the total, each item, and what to practise next. */

@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -60,7 +61,6 @@ public final class IncidentIds {
   public static RunbookException unknown(String id) {
     return new RunbookException(
         RunbookError.INCIDENT_UNKNOWN,
-        "no incident \"%s\"; tasuki incident list shows them"
-            .formatted(ShortText.of(TerminalText.line(id), 60)));
+        Text.of("incident.unknown-id", ShortText.of(TerminalText.line(id), 60)));
   }
 }

@@ -294,7 +294,7 @@ public record IncidentRun(
     return Text.of(
         "now.ended",
         run.state().word(),
-        whole ? result : Text.of("incident-lists-last", result, ENTRIES));
+        whole ? result : Text.of("incident.run-shortened", result, ENTRIES));
   }
 
   private static List<Asked> waits(RunView run) {

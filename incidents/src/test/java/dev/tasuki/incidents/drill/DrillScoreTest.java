@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.tasuki.incidents.model.IncidentEntry.Kind;
 import dev.tasuki.incidents.model.SimulatedNight;
 import dev.tasuki.incidents.rule.IncidentSeverity;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -49,10 +50,11 @@ class DrillScoreTest {
         1,
         "INC-2026-0142",
         List.of(),
-        Optional.of(new DrillProgress.Ending(why, "")),
+        Optional.of(new DrillProgress.Ending(why, Text.EMPTY)),
         Optional.of(score),
         List.of(),
-        true);
+        true,
+        List.of());
   }
 
   @Test

@@ -18,6 +18,7 @@ import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -138,8 +139,7 @@ public record EvidenceBundle(SortedMap<String, byte[]> parts) {
     try {
       return payloads.get(digest);
     } catch (PayloadStoreException e) {
-      throw new RunbookException(
-          RunbookError.PAYLOAD_UNREACHABLE, String.valueOf(e.getMessage()), e);
+      throw new RunbookException(RunbookError.PAYLOAD_UNREACHABLE, CauseText.message(e), e);
     }
   }
 
@@ -205,8 +205,8 @@ public record EvidenceBundle(SortedMap<String, byte[]> parts) {
     return new EvidenceBundle(parts);
   }
 
-  static String foreign(String name) {
-    return "the file %s does not belong to the bundle".formatted(JournalEntry.line(name));
+  static Text foreign(String name) {
+    return Text.of("journal.foreign", JournalEntry.line(name));
   }
 
   List<String> lines(String part) {

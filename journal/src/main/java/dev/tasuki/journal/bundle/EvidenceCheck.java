@@ -1,5 +1,7 @@
 package dev.tasuki.journal.bundle;
 
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import dev.tasuki.journal.chain.IncidentTrail;
 import dev.tasuki.journal.chain.JournalNames;
 import dev.tasuki.journal.chain.SignedHead;
@@ -44,7 +46,7 @@ public record EvidenceCheck(
     String head,
     List<String> keys,
     List<String> starterKeys,
-    List<String> flaws) {
+    @JsonSerialize(contentUsing = ToStringSerializer.class) List<Text> flaws) {
   /**
    * Checks every part.
    *
@@ -70,7 +72,7 @@ public record EvidenceCheck(
             .orElseGet(() -> SignedHead.rootOf(entries.getFirst().entry().run()));
     List<String> keys =
         heads.stream().map(one -> JournalEntry.line(one.head().key())).distinct().toList();
-    List<String> flaws = new ArrayList<>();
+    List<Text> flaws = new ArrayList<>();
     Optional<SignedHead> before = Optional.empty();
     for (SignedHead head : heads) {
       flaws.addAll(head.flaws(before, trusted.isEmpty() ? keys : trusted));
@@ -91,7 +93,7 @@ public record EvidenceCheck(
             .map(SignedHead.Item::digest)
             .toList();
     if (!signed.equals(lines.stream().map(Json::digestOfText).toList())) {
-      flaws.add(Text.of("listed", signed.size()).english());
+      flaws.add(Text.of("evidence.entries-differ", signed.size()));
     }
     checkFiles(bundle, run, entries, flaws);
     List<String> starterKeys = starterKeys(entries, flaws);
@@ -122,7 +124,7 @@ public record EvidenceCheck(
   }
 
   private static void checkFiles(
-      EvidenceBundle bundle, String run, List<StoredEntry> entries, List<String> flaws) {
+      EvidenceBundle bundle, String run, List<StoredEntry> entries, List<Text> flaws) {
     Map<String, String> wanted = new TreeMap<>();
     EvidenceBundle.files(entries).forEach(digest -> wanted.put(JournalNames.file(digest), digest));
     Map<String, byte[]> released = EvidencePage.all(run, entries, EvidencePage.Layout.RELEASED);
@@ -144,19 +146,19 @@ public record EvidenceCheck(
     rest.keySet().forEach(name -> flaws.add(EvidenceBundle.foreign(name)));
   }
 
-  private static List<String> starterKeys(List<StoredEntry> entries, List<String> flaws) {
+  private static List<String> starterKeys(List<StoredEntry> entries, List<Text> flaws) {
     Set<String> keys = new TreeSet<>();
     for (StoredEntry one : entries) {
       try {
         SignedEntries.verifiedKey(one.entry()).map(JournalEntry::line).ifPresent(keys::add);
       } catch (RunbookException | IllegalArgumentException e) {
-        flaws.add(Text.of("starter", one.number()).english());
+        flaws.add(Text.of("evidence.bad-starter-signature", one.number()));
       }
     }
     return List.copyOf(keys);
   }
 
-  private static String missing(String name) {
-    return "the file %s is missing or changed".formatted(name);
+  private static Text missing(String name) {
+    return Text.of("evidence.file-changed", name);
   }
 }

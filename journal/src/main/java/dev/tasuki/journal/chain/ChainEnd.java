@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.ExplainedIoException;
 import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -90,9 +91,9 @@ final class ChainEnd {
 
   /** To build on a forged segment would be to sign it. */
   private void check(JournalSegment segment) {
-    List<String> flaws = segment.flaws(last, writer.trusted());
+    List<Text> flaws = segment.flaws(last, writer.trusted());
     if (!flaws.isEmpty()) {
-      throw JournalSegment.damaged(Text.unkeyed(flaws.getFirst()));
+      throw JournalSegment.damaged(flaws.getFirst());
     }
     accept(segment.signed());
   }
@@ -122,7 +123,7 @@ final class ChainEnd {
       } else {
         readOn();
         if (number() < wanted) {
-          throw new IOException("segment %d cannot be read".formatted(wanted));
+          throw new ExplainedIoException(Text.of("segment.unreadable", wanted));
         }
       }
     }

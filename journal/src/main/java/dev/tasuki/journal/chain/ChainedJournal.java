@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ChainedJournal implements Journal {
   private static final Logger LOG = LoggerFactory.getLogger(ChainedJournal.class);
-  private static final String SLOW = "its store does not answer in time";
+  private static final Text SLOW = Text.of("journal.slow");
   private static final int MOST_WAITING = 20_000;
   private static final int MOST_IN_SEGMENT = 500;
   private static final Duration BETWEEN_TRIES = Duration.ofMillis(250);
@@ -61,7 +61,7 @@ public final class ChainedJournal implements Journal {
       Duration patience,
       InstantSource clock) {}
 
-  private record Outage(long sinceNanos, String why) {}
+  private record Outage(long sinceNanos, Text why) {}
 
   private final JournalStore store;
   private final Writer writer;
@@ -186,8 +186,7 @@ public final class ChainedJournal implements Journal {
 
   private RunbookException unreachable() {
     return new RunbookException(
-        RunbookError.JOURNAL_UNREACHABLE,
-        Text.of("journal.away", Text.unkeyed(outage().orElse(SLOW))));
+        RunbookError.JOURNAL_UNREACHABLE, Text.of("journal.away", outage().orElse(SLOW)));
   }
 
   @Override
@@ -198,12 +197,12 @@ public final class ChainedJournal implements Journal {
   }
 
   @Override
-  public Optional<String> outage() {
+  public Optional<Text> outage() {
     return away().map(Outage::why);
   }
 
   @Override
-  public Optional<String> spoolProblem() {
+  public Optional<Text> spoolProblem() {
     return spool.flatMap(JournalSpool::problem);
   }
 
@@ -268,12 +267,14 @@ public final class ChainedJournal implements Journal {
                     "dropped", writer.clock().instant(), "", Long.toString(count), Map.of()));
       }
     } catch (IOException | RuntimeException e) {
-      String why = StoreFailures.text(e);
+      Text why = StoreFailures.text(e);
       if (outage.isEmpty() && !closed) {
         LOG.error(
             "{}: the journal cannot be written: {}", RunbookError.JOURNAL_UNREACHABLE.id(), why);
         // Also keeps a store that can only be read from passing as fixed.
-        var _ = report(JournalEntry.of("outage", writer.clock().instant(), "", why, Map.of()));
+        var _ =
+            report(
+                JournalEntry.of("outage", writer.clock().instant(), "", why.english(), Map.of()));
       }
       outage = Optional.of(new Outage(outage.map(Outage::sinceNanos).orElse(began), why));
     }

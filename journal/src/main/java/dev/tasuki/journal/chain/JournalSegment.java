@@ -44,7 +44,8 @@ public record JournalSegment(SignedHead signed, List<String> lines) {
       }
       return new JournalSegment(signed, lines.subList(2, lines.size() - 1));
     } catch (IllegalArgumentException e) {
-      throw new RunbookException(RunbookError.JOURNAL_DAMAGED, Text.of("illegible", number), e);
+      throw new RunbookException(
+          RunbookError.JOURNAL_DAMAGED, Text.of("segment.unreadable", number), e);
     }
   }
 
@@ -61,19 +62,19 @@ public record JournalSegment(SignedHead signed, List<String> lines) {
   }
 
   /** What is wrong with its head, and where its lines differ from those that were signed. */
-  List<String> flaws(Optional<SignedHead> before, Collection<String> keys) {
-    List<String> flaws = new ArrayList<>(signed.flaws(before, keys));
+  List<Text> flaws(Optional<SignedHead> before, Collection<String> keys) {
+    List<Text> flaws = new ArrayList<>(signed.flaws(before, keys));
     SignedHead.Head head = signed.head();
     List<String> found = lines.stream().map(Json::digestOfText).toList();
     List<String> wanted = head.entries().stream().map(SignedHead.Item::digest).toList();
     if (!found.equals(wanted)) {
       for (int i = 0; i < wanted.size(); i++) {
         if (!found.contains(wanted.get(i))) {
-          flaws.add(Text.of("segment.bad-entry", head.first() + i, head.segment()).english());
+          flaws.add(Text.of("segment.bad-entry", head.first() + i, head.segment()));
         }
       }
       if (found.containsAll(wanted)) {
-        flaws.add("entries of segment %d were reordered or added".formatted(head.segment()));
+        flaws.add(Text.of("segment.reordered", head.segment()));
       }
     }
     return flaws;

@@ -2,6 +2,7 @@ package dev.tasuki.journal.chain;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.journal.JournalEntry;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,7 +49,7 @@ final class JournalSpool {
     void note(JournalEntry entry);
   }
 
-  private record Failure(long nanos, String why) {}
+  private record Failure(long nanos, Text why) {}
 
   private volatile Optional<Failure> failure = Optional.empty();
   private final SpoolFolder folder;
@@ -92,7 +93,7 @@ final class JournalSpool {
   }
 
   /** Why the folder cannot be used. What failed is tried again, so an old failure is over. */
-  Optional<String> problem() {
+  Optional<Text> problem() {
     return failure
         .filter(last -> System.nanoTime() - last.nanos() < BETWEEN_LOOKS.multipliedBy(2).toNanos())
         .map(Failure::why);

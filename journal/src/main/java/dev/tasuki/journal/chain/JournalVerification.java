@@ -1,10 +1,13 @@
 package dev.tasuki.journal.chain;
 
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.RunEntries;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,9 +32,13 @@ public final class JournalVerification {
    * @param keys that signed
    * @param flaws the first hundred or so; none if it is intact
    */
-  public record Result(long entries, String head, List<String> keys, List<String> flaws) {}
+  public record Result(
+      long entries,
+      String head,
+      List<String> keys,
+      @JsonSerialize(contentUsing = ToStringSerializer.class) List<Text> flaws) {}
 
-  private record Found(long number, Optional<JournalSegment> segment, String flaw) {}
+  private record Found(long number, Optional<JournalSegment> segment, Text flaw) {}
 
   private final JournalStore store;
   private final boolean keysGiven;
@@ -39,7 +46,7 @@ public final class JournalVerification {
   private final Set<String> pins;
   private final Set<String> signers = new TreeSet<>();
   private final Set<String> files = new TreeSet<>();
-  private final List<String> flaws = new ArrayList<>();
+  private final List<Text> flaws = new ArrayList<>();
   private final List<JournalRow> rows = new ArrayList<>();
   private Optional<SignedHead> before = Optional.empty();
   private int flawsBeforeVolume;
@@ -81,11 +88,11 @@ public final class JournalVerification {
           .read(JournalNames.file(digest))
           .map(PayloadStore::digestOf)
           .equals(Optional.of(digest))) {
-        flaws.add("the file %s is missing or changed".formatted(JournalNames.file(digest)));
+        flaws.add(Text.of("evidence.file-changed", JournalNames.file(digest)));
       }
     }
     if (!all.hasNext()) {
-      pins.forEach(pin -> flaws.add(Text.of("pin", pin).english()));
+      pins.forEach(pin -> flaws.add(Text.of("journal.pin-missing", pin)));
     }
     return new Result(
         entries, before.map(SignedHead::pin).orElse(""), List.copyOf(signers), List.copyOf(flaws));
@@ -93,12 +100,12 @@ public final class JournalVerification {
 
   private Found find(long number) throws IOException {
     try {
-      return new Found(number, Optional.of(JournalSegment.read(store, number)), "");
+      return new Found(number, Optional.of(JournalSegment.read(store, number)), Text.EMPTY);
     } catch (RunbookException e) {
       if (e.error() != RunbookError.JOURNAL_DAMAGED) {
         throw e;
       }
-      return new Found(number, Optional.empty(), String.valueOf(e.getMessage()));
+      return new Found(number, Optional.empty(), CauseText.message(e));
     }
   }
 
@@ -131,7 +138,7 @@ public final class JournalVerification {
     if (flaws.size() == flawsBeforeVolume
         && index.isPresent()
         && !Arrays.equals(index.get(), JournalRow.index(rows))) {
-      flaws.add("%s is not what the segments say".formatted(JournalNames.index(volume)));
+      flaws.add(Text.of("journal.bad-index", JournalNames.index(volume)));
     }
     flawsBeforeVolume = flaws.size();
     rows.clear();

@@ -37,7 +37,7 @@ record SegmentSkim(long number, List<String> lines) {
             .orElseThrow(() -> JournalSegment.damaged(Text.of("segment.missing", number)));
     List<String> lines = List.of(new String(bytes, UTF_8).split("\n", -1));
     if (lines.size() <= HEAD_LINES || !lines.getLast().isEmpty()) {
-      throw JournalSegment.damaged(Text.of("illegible", number));
+      throw JournalSegment.damaged(Text.of("segment.unreadable", number));
     }
     return new SegmentSkim(number, lines.subList(0, lines.size() - 1));
   }
@@ -105,6 +105,7 @@ record SegmentSkim(long number, List<String> lines) {
   }
 
   private RunbookException unreadable(Exception cause) {
-    return new RunbookException(RunbookError.JOURNAL_DAMAGED, Text.of("illegible", number), cause);
+    return new RunbookException(
+        RunbookError.JOURNAL_DAMAGED, Text.of("segment.unreadable", number), cause);
   }
 }

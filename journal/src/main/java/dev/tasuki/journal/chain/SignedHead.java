@@ -104,15 +104,15 @@ public record SignedHead(Head head, String line, String signature) {
   }
 
   /** What is wrong with its signature, and with its place behind another head. */
-  public List<String> flaws(Optional<SignedHead> before, Collection<String> keys) {
-    List<String> flaws = new ArrayList<>();
+  public List<Text> flaws(Optional<SignedHead> before, Collection<String> keys) {
+    List<Text> flaws = new ArrayList<>();
     if (!LineKey.fits(head.key(), SIGNED_AS + line, signature)) {
-      flaws.add("the signature of segment %d does not fit".formatted(head.segment()));
+      flaws.add(Text.of("segment.bad-signature", head.segment()));
     } else if (!keys.contains(head.key())) {
-      flaws.add(Text.of("stranger", head.segment(), JournalEntry.line(head.key())).english());
+      flaws.add(Text.of("segment.unknown-key", head.segment(), JournalEntry.line(head.key())));
     }
     if (before.isPresent() && !follows(before.get())) {
-      flaws.add("segment %d does not follow the one before it".formatted(head.segment()));
+      flaws.add(Text.of("segment.broken-link", head.segment()));
     }
     return flaws;
   }

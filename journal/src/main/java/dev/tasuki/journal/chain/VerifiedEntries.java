@@ -24,9 +24,9 @@ public final class VerifiedEntries {
   private static JournalEntry read(JournalStore store, JournalRow row, Collection<String> keys)
       throws IOException {
     JournalSegment segment = JournalSegment.read(store, row.segment());
-    List<String> flaws = segment.flaws(Optional.empty(), keys);
+    List<Text> flaws = segment.flaws(Optional.empty(), keys);
     if (!flaws.isEmpty()) {
-      throw JournalSegment.damaged(Text.unkeyed(flaws.getFirst()));
+      throw JournalSegment.damaged(flaws.getFirst());
     }
     return segment.entries().stream()
         .filter(stored -> stored.number() == row.number())

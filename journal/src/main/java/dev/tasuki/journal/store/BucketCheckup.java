@@ -3,7 +3,7 @@ package dev.tasuki.journal.store;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ final class BucketCheckup implements Checkup {
         var _ = bucket.list(PROBES);
         goodUntil = clock.instant().plus(BETWEEN_PROBES);
       } catch (IOException e) {
-        String why = Sentences.in(String.valueOf(e.getMessage()), messages.language());
+        String why = CauseText.message(e).in(messages.language());
         return List.of(
             Diagnosis.degraded(
                 PART,

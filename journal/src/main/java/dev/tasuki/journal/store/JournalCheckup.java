@@ -9,8 +9,8 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.journal.Journal;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -24,12 +24,12 @@ import java.util.function.Supplier;
  */
 public final class JournalCheckup implements Checkup {
   private static final String PART = "journal";
-  private final Supplier<Optional<String>> outage;
-  private final Supplier<Optional<String>> spool;
+  private final Supplier<Optional<Text>> outage;
+  private final Supplier<Optional<Text>> spool;
   private final Locale language;
 
   private JournalCheckup(
-      Supplier<Optional<String>> outage, Supplier<Optional<String>> spool, Locale language) {
+      Supplier<Optional<Text>> outage, Supplier<Optional<Text>> spool, Locale language) {
     this.outage = outage;
     this.spool = spool;
     this.language = language;
@@ -38,7 +38,7 @@ public final class JournalCheckup implements Checkup {
   /** Of a running process. */
   public static Checkup of(Journal journal) {
     return new JournalCheckup(
-        () -> journal.outage().map("the journal cannot be written: %s"::formatted),
+        () -> journal.outage().map(why -> Text.of("journal.unwritable", why)),
         journal::spoolProblem,
         Locale.ENGLISH);
   }
@@ -48,11 +48,11 @@ public final class JournalCheckup implements Checkup {
     return new JournalCheckup(() -> read(settings, secrets), Optional::empty, language);
   }
 
-  private static Optional<String> read(JournalSettings settings, Secrets secrets) {
+  private static Optional<Text> read(JournalSettings settings, Secrets secrets) {
     try (JournalStore store = Journals.store(settings.location(), secrets)) {
       var _ = Journals.key(settings, secrets);
       long last = store.lastSegment();
-      List<String> flaws =
+      List<Text> flaws =
           last == 0
               ? List.of()
               : JournalSegment.read(store, last)
@@ -60,20 +60,20 @@ public final class JournalCheckup implements Checkup {
                   .flaws(Optional.empty(), settings.verifying().values());
       return flaws.stream().findFirst().or(() -> withoutSpool(settings));
     } catch (IOException e) {
-      return Optional.of("the journal cannot be read: " + StoreFailures.text(e));
+      return Optional.of(Text.of("journal.unread", StoreFailures.text(e)));
     } catch (RunbookException e) {
-      return Optional.of(String.valueOf(e.getMessage()));
+      return Optional.of(CauseText.message(e));
     }
   }
 
-  private static Optional<String> withoutSpool(JournalSettings settings) {
+  private static Optional<Text> withoutSpool(JournalSettings settings) {
     return settings
             .spool()
             .filter(
                 spool -> Files.isWritable(Files.exists(spool) ? spool : spool.resolveSibling("")))
             .isPresent()
         ? Optional.empty()
-        : Optional.of(Text.of("journal.spool").english());
+        : Optional.of(Text.of("journal.spool"));
   }
 
   @Override
@@ -90,15 +90,13 @@ public final class JournalCheckup implements Checkup {
             .orElseGet(() -> Diagnosis.good(PART, Text.of("journal.healthy").in(language)));
     return spool
         .get()
-        .map(
-            "the spool cannot be used, so entries wait in memory and a restart loses them: %s"
-                ::formatted)
+        .map(why -> Text.of("journal.spool-unusable", why))
         .map(why -> List.of(store, degraded(PART + ".spool", why)))
         .orElse(List.of(store));
   }
 
-  private Diagnosis degraded(String part, String why) {
+  private Diagnosis degraded(String part, Text why) {
     return Diagnosis.degraded(
-        part, Sentences.in(why, language), Text.of("journal.unhealthy.hint").in(language));
+        part, why.in(language), Text.of("journal.unhealthy.hint").in(language));
   }
 }

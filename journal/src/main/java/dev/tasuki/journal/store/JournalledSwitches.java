@@ -78,7 +78,7 @@ public final class JournalledSwitches implements SwitchboardCopies {
   @Override
   public Copy read() {
     // A store that is known to be away would keep the caller for all its time limits.
-    Optional<String> away = journal.outage();
+    Optional<Text> away = journal.outage();
     if (away.isPresent()) {
       throw new RunbookException(
           RunbookError.JOURNAL_UNREACHABLE, Text.of("journal.unread", away.get()));

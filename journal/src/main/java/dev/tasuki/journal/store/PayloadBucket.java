@@ -7,7 +7,9 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
 import dev.tasuki.runs.payload.SharedStore;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.problem.ExplainedIoException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -67,7 +69,7 @@ final class PayloadBucket implements SharedStore, AutoCloseable {
       throw new PayloadStoreException(e);
     }
     if (found.filter(bytes -> !PayloadStore.digestOf(bytes).equals(digest)).isPresent()) {
-      throw new PayloadStoreException("what is stored under " + digest + " is not what was stored");
+      throw new PayloadStoreException(Text.of("payload.corrupted", digest));
     }
     return found;
   }
@@ -163,26 +165,27 @@ final class PayloadBucket implements SharedStore, AutoCloseable {
     try {
       return request.apply(client());
     } catch (SdkException | RunbookException e) {
-      IOException failure = new IOException(reason(e));
+      IOException failure = new ExplainedIoException(reason(e));
       failure.addSuppressed(e);
       throw failure;
     }
   }
 
-  private static String reason(RuntimeException failure) {
+  private static Text reason(RuntimeException failure) {
     return switch (failure) {
       case S3Exception refused when refused.awsErrorDetails() != null ->
-          "HTTP %d %s: %s"
-              .formatted(
-                  refused.statusCode(),
-                  refused.awsErrorDetails().errorCode(),
-                  refused.awsErrorDetails().errorMessage());
+          Text.literal(
+              "HTTP %d %s: %s"
+                  .formatted(
+                      refused.statusCode(),
+                      refused.awsErrorDetails().errorCode(),
+                      refused.awsErrorDetails().errorMessage()));
       case ApiCallTimeoutException _, ApiCallAttemptTimeoutException _ ->
           CauseText.of(new SocketTimeoutException());
       default ->
           failure.getCause() instanceof IOException
               ? CauseText.of(failure)
-              : String.valueOf(failure.getMessage()).replaceFirst("(?s)(.{200}).+", "$1…");
+              : CauseText.message(failure).cut(201);
     };
   }
 

@@ -24,6 +24,7 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -86,7 +87,7 @@ final class EvidenceBundleTest {
 
   private static List<String> flaws(SortedMap<String, byte[]> parts) {
     try {
-      return EvidenceCheck.of(new EvidenceBundle(parts), List.of()).flaws();
+      return Text.inEnglish(EvidenceCheck.of(new EvidenceBundle(parts), List.of()).flaws());
     } catch (RunbookException e) {
       return List.of(String.valueOf(e.getMessage()));
     }

@@ -14,6 +14,7 @@ import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.signature.LineKey;
 import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,6 +139,7 @@ final class FolderWriterTest {
     assertThat(sample.flaws()).as("what remains without a pin").isEmpty();
     assertThat(sample.flaws(pin)).singleElement().asString().contains("cut off");
     assertThat(JournalVerification.of(copying, List.of(), List.of()).flaws())
+        .map(Text::english)
         .containsExactly("segment 3 is missing");
   }
 }

@@ -117,7 +117,9 @@ final class IncidentEvidenceTest {
             text(bundle, "entries.jsonl").replace(line + "\n", instead).getBytes(UTF_8));
         EvidenceCheck found = EvidenceCheck.of(new EvidenceBundle(parts), List.of());
 
-        assertThat(found.whole() && found.flaws().stream().allMatch(flaw -> flaw.contains(".html")))
+        assertThat(
+                found.whole()
+                    && found.flaws().stream().allMatch(flaw -> flaw.english().contains(".html")))
             .as(line)
             .isFalse();
       }

@@ -13,6 +13,7 @@ import dev.tasuki.protocol.journal.Journal;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.signature.LineKey;
 import dev.tasuki.runs.signature.SigningKeys;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,7 +82,7 @@ final class SampleJournal implements JournalStore {
 
   /** As somebody finds them who has no key. */
   List<String> flaws(String... pins) throws IOException {
-    return JournalVerification.of(this, List.of(), List.of(pins)).flaws();
+    return Text.inEnglish(JournalVerification.of(this, List.of(), List.of(pins)).flaws());
   }
 
   @Override

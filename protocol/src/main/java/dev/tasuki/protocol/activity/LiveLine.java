@@ -1,5 +1,12 @@
 package dev.tasuki.protocol.activity;
 
+import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
 /**
  * What an attempt that goes on says of itself to users, such as the budget it waits for. A signal
  * to the run: shown while the step runs, and nothing is decided by it.
@@ -7,7 +14,32 @@ package dev.tasuki.protocol.activity;
  * @param step path
  * @param line of any length; shown cut and escaped
  */
-public record LiveLine(String step, String line) {
+public record LiveLine(String step, String line, @Beside Text lineText) {
   /** Name of the signal. */
   public static final String SIGNAL = "live-line";
+
+  public LiveLine {
+    lineText = Text.beside(line, lineText);
+  }
+
+  public LiveLine(String step, Text line) {
+    this(step, line.english(), line);
+  }
+
+  /** An attempt's progress, with this line for users. */
+  public static Map<String, Object> addTo(Map<String, Object> progress, Text line) {
+    Map<String, Object> all = new TreeMap<>(progress);
+    all.put("line", line.english());
+    all.put("lineText", line);
+    return all;
+  }
+
+  /** The line in an attempt's progress. Own actions and earlier releases note only its English. */
+  public static Optional<Text> in(Map<?, ?> progress) {
+    if (!(progress.get("line") instanceof String line) || line.isBlank()) {
+      return Optional.empty();
+    }
+    Object stored = progress.get("lineText");
+    return Optional.of(Text.beside(line, stored == null ? null : Json.convert(stored, Text.class)));
+  }
 }

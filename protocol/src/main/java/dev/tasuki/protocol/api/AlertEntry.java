@@ -1,5 +1,7 @@
 package dev.tasuki.protocol.api;
 
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 
 /**
@@ -7,7 +9,16 @@ import java.time.Instant;
  *
  * @param message of the last: why it started nothing, or the command that starts what is held back
  */
-public record AlertEntry(Case what, long count, Instant first, Instant last, String message) {
+public record AlertEntry(
+    Case what, long count, Instant first, Instant last, String message, @Beside Text messageText) {
+  public AlertEntry {
+    messageText = Text.beside(message, messageText);
+  }
+
+  public AlertEntry(Case what, long count, Instant first, Instant last, Text message) {
+    this(what, count, first, last, message.english(), message);
+  }
+
   /**
    * What they have in common; empty text where something does not apply.
    *
@@ -30,6 +41,6 @@ public record AlertEntry(Case what, long count, Instant first, Instant last, Str
         count + other.count,
         first.isBefore(other.first) ? first : other.first,
         later.last,
-        later.message);
+        later.messageText);
   }
 }

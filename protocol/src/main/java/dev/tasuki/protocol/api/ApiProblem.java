@@ -3,6 +3,7 @@ package dev.tasuki.protocol.api;
 import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * {@code application/problem+json}.
@@ -19,8 +20,10 @@ public record ApiProblem(
     String detail,
     String code,
     List<String> differences,
-    @Beside List<Text> differenceTexts) {
+    @Beside List<Text> differenceTexts,
+    @Beside Text detailText) {
   public ApiProblem {
     differenceTexts = Text.beside(differences, differenceTexts);
+    detailText = Text.beside(Objects.requireNonNullElse(detail, ""), detailText);
   }
 }

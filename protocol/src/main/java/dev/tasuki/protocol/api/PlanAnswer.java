@@ -94,11 +94,13 @@ public record PlanAnswer(
       List<String> people,
       Optional<Duration> expires,
       List<String> forms,
-      Optional<String> nobody) {
+      Optional<String> nobody,
+      @Beside Text nobodyText) {
     public Question {
       approvals = approvals.stream().map(List::copyOf).toList();
       people = List.copyOf(people);
       forms = List.copyOf(forms);
+      nobodyText = Text.beside(nobody.orElse(""), nobodyText);
     }
   }
 }

@@ -1,6 +1,8 @@
 package dev.tasuki.protocol.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -23,7 +25,12 @@ public record ScheduleSummary(
     String note,
     Optional<Instant> next,
     long skipped,
-    long missed) {
+    long missed,
+    @Beside Text noteText) {
+  public ScheduleSummary {
+    noteText = Text.beside(note, noteText);
+  }
+
   /** How a schedule stands. */
   public enum State {
     @JsonProperty("active")

@@ -4,7 +4,6 @@ import dev.tasuki.protocol.doctor.Diagnosis.Condition;
 import dev.tasuki.runs.payload.PayloadFolder;
 import dev.tasuki.runs.payload.PayloadStoreException;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -84,7 +83,7 @@ public final class PayloadCheckup implements Checkup {
     } catch (IOException | PayloadStoreException e) {
       return Diagnosis.broken(
           PART,
-          messages.text("store.failed", at, Sentences.in(CauseText.ofFile(e), messages.language())),
+          messages.text("store.failed", at, CauseText.ofFile(e).in(messages.language())),
           messages.text("store.failed.fix"));
     }
   }
@@ -117,7 +116,7 @@ public final class PayloadCheckup implements Checkup {
           messages.text(
               full ? "store.full" : "store.unwritten",
               at,
-              Sentences.in(CauseText.ofFile(e), messages.language())),
+              CauseText.ofFile(e).in(messages.language())),
           messages.text(full ? "store.full.fix" : "store.failed.fix"));
     }
     return Diagnosis.good(PART, messages.text("store.good", at, new PayloadFolder(at).mark()));

@@ -1,5 +1,6 @@
 package dev.tasuki.protocol.journal;
 
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +63,7 @@ public interface Journal extends AutoCloseable {
   default void attach(String digest, Supplier<String> text) {}
 
   /** Why nothing can be stored now; empty if all is well. */
-  default Optional<String> outage() {
+  default Optional<Text> outage() {
     return Optional.empty();
   }
 
@@ -72,7 +73,7 @@ public interface Journal extends AutoCloseable {
   }
 
   /** Why entries cannot wait on disk while the store is away; empty if nothing says so. */
-  default Optional<String> spoolProblem() {
+  default Optional<Text> spoolProblem() {
     return Optional.empty();
   }
 

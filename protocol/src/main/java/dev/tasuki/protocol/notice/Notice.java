@@ -2,6 +2,8 @@ package dev.tasuki.protocol.notice;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,16 +24,21 @@ public record Notice(
     Optional<RunbookError> error,
     String why,
     String command,
-    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> slackUsers) {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> slackUsers,
+    @Beside Text whyText) {
+  public Notice {
+    whyText = Text.beside(why, whyText);
+  }
+
   /** One that calls nobody by name. */
   public Notice(
       Kind kind,
       String alert,
       String runbook,
       Optional<RunbookError> error,
-      String why,
+      Text why,
       String command) {
-    this(kind, alert, runbook, error, why, command, Optional.empty());
+    this(kind, alert, runbook, error, why.english(), command, Optional.empty(), why);
   }
 
   /** What does not work. */

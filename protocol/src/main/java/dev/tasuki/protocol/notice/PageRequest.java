@@ -1,6 +1,8 @@
 package dev.tasuki.protocol.notice;
 
 import dev.tasuki.attempt.RunReference;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /**
@@ -10,8 +12,14 @@ import java.util.List;
  * @param groups with {@code @}
  * @param summary one line for the person who is woken; at most 1,000 characters
  */
-public record PageRequest(RunReference run, String key, List<String> groups, String summary) {
+public record PageRequest(
+    RunReference run, String key, List<String> groups, String summary, @Beside Text summaryText) {
   public PageRequest {
     groups = List.copyOf(groups);
+    summaryText = Text.beside(summary, summaryText);
+  }
+
+  public PageRequest(RunReference run, String key, List<String> groups, Text summary) {
+    this(run, key, groups, summary.english(), summary);
   }
 }

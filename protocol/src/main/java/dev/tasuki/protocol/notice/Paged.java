@@ -1,5 +1,7 @@
 package dev.tasuki.protocol.notice;
 
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /**
@@ -11,9 +13,17 @@ import java.util.List;
  */
 public record Paged(List<String> groups, List<String> without, List<Failed> failed) {
   /** A group that was not paged, and the cause. */
-  public record Failed(String group, String why) {
-    public String sentence() {
-      return "%s was not reached: %s".formatted(group, why);
+  public record Failed(String group, String why, @Beside Text whyText) {
+    public Failed {
+      whyText = Text.beside(why, whyText);
+    }
+
+    public Failed(String group, Text why) {
+      this(group, why.english(), why);
+    }
+
+    public Text sentence() {
+      return Text.of("notice.failed", group, whyText);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.protocol.oncall;
 
 import dev.tasuki.configuration.incident.OnCallSchedule;
 import dev.tasuki.runs.oncall.Shift;
+import dev.tasuki.values.message.Beside;
 import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,12 +22,14 @@ public record OnCallView(
     List<String> backup,
     Optional<Instant> until,
     List<Shift> takeovers,
-    List<String> problems) {
+    List<String> problems,
+    @Beside List<Text> problemTexts) {
   public OnCallView {
     primary = List.copyOf(primary);
     backup = List.copyOf(backup);
     takeovers = List.copyOf(takeovers);
     problems = List.copyOf(problems);
+    problemTexts = Text.beside(problems, problemTexts);
   }
 
   public static OnCallView of(OnCallSchedule schedule, Instant now) {
@@ -36,7 +39,8 @@ public record OnCallView(
         schedule.backup(now),
         schedule.nextHandOver(now),
         schedule.outside().takeovers().stream().filter(one -> one.until().isAfter(now)).toList(),
-        Text.inEnglish(schedule.problems(now)));
+        Text.inEnglish(schedule.problems(now)),
+        schedule.problems(now));
   }
 
   /** For a terminal or Slack: who is on call, and then a line for each takeover and problem. */
@@ -50,7 +54,7 @@ public record OnCallView(
             .orElseGet(() -> Text.of("on-call.now", schedule, first, behind)));
     takeovers.forEach(
         one -> lines.add(Text.of("on-call.takeover", one.who(), one.from(), one.until())));
-    problems.forEach(problem -> lines.add(Text.unkeyed(problem)));
+    lines.addAll(problemTexts);
     return lines;
   }
 }

@@ -83,11 +83,11 @@ public record ChangeRow(
       return messages.text(
           "undo", String.join(messages.text("undo.separator"), change.undoTitles()));
     }
-    Optional<Text> why = change.undoText().argumentOf("none", 0);
+    Optional<Text> why = change.undoText().argumentOf("undo.none-because", 0);
     if (why.isPresent()) {
       return messages.text("undo.none", why.get().in(messages.language()));
     }
-    if (change.undo().isEmpty() || change.undoText().equals(Text.of("none.2"))) {
+    if (change.undo().isEmpty() || change.undoText().equals(Text.of("value.none"))) {
       return messages.text("undo.unknown");
     }
     // An older starter sends no titles.

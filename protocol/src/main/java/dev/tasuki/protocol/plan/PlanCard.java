@@ -9,7 +9,6 @@ import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.StepHeading;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.type.DurationText;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -145,8 +144,7 @@ public record PlanCard(
 
   private static List<String> rules(Question gate, Messages messages) {
     if (gate.nobody().isPresent()) {
-      return List.of(
-          messages.text("nobody", Sentences.in(gate.nobody().get(), messages.language())));
+      return List.of(messages.text("nobody", gate.nobodyText()));
     }
     List<String> rules = new ArrayList<>();
     for (List<String> groups : gate.approvals().stream().distinct().toList()) {

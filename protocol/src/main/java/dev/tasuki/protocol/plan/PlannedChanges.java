@@ -117,7 +117,7 @@ public final class PlannedChanges {
   private static Text undo(Step.Action action, ActionFacts facts) {
     if (action.undo().isPresent()) {
       return switch (action.undo().get()) {
-        case Undo.None none -> Text.of("none", TerminalText.line(none.why(), LONGEST));
+        case Undo.None none -> Text.of("undo.none-because", TerminalText.line(none.why(), LONGEST));
         case Undo.BySteps steps ->
             Text.literal(
                 String.join(
@@ -134,8 +134,8 @@ public final class PlannedChanges {
     return switch (facts.inverse()) {
       case Inverse.ByAction inverse -> Text.literal(inverse.action());
       case Inverse.NotNeeded reason ->
-          Text.of("none", Text.unkeyed(TerminalText.line(reason.why(), LONGEST)));
-      case Inverse.Unknown _ -> Text.of("none.2");
+          Text.of("undo.none-because", Text.ofContract(TerminalText.line(reason.why(), LONGEST)));
+      case Inverse.Unknown _ -> Text.of("value.none");
     };
   }
 

@@ -194,13 +194,13 @@ public final class Allowances {
       }
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
-          "\"%s\" may not %s \"%s\" in environment \"%s\"; %s"
-              .formatted(
-                  person.name(),
-                  verb.word(),
-                  runbook,
-                  environment,
-                  "a rule under policy.may in tasuki.yml has to allow it"));
+          Text.of(
+              "policy.not-allowed",
+              person.name(),
+              verb.word(),
+              runbook,
+              environment,
+              Text.of("policy.not-allowed.hint")));
     }
   }
 }

@@ -10,6 +10,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.approval.GatePolicy;
 import dev.tasuki.protocol.approval.GateRequest;
 import dev.tasuki.runs.signed.BreakGlass;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,10 +44,7 @@ public final class GatePolicies {
       }
     }
     if (groups.isEmpty()) {
-      throw nobody(
-          request,
-          "\"%s\" has no owner; give it one in tasuki.yml, or add a rule that names a group"
-              .formatted(request.target().name()));
+      throw nobody(request, Text.of("policy.no-owner", request.target().name()));
     }
     List<List<String>> approvals = new ArrayList<>();
     if (rule.each()) {
@@ -104,8 +102,7 @@ public final class GatePolicies {
         .filter(rule -> fits(rule.severities(), request.severity().orElse("")))
         .filter(rule -> fits(rule.environments(), request.target().environment()))
         .findFirst()
-        .orElseThrow(
-            () -> nobody(request, "no rule fits; add one under \"policy: gates:\" in tasuki.yml"));
+        .orElseThrow(() -> nobody(request, Text.of("policy.no-rule")));
   }
 
   private static boolean fits(List<String> words, String word) {
@@ -128,10 +125,8 @@ public final class GatePolicies {
       throw nobody(
           request,
           name.isEmpty()
-              ? "it asks for @owner, and \"%s\" has no owner; give it one in tasuki.yml"
-                  .formatted(request.target().name())
-              : "the group \"%s\" is not in tasuki.yml; add it under \"people: groups:\""
-                  .formatted(name));
+              ? Text.of("policy.owner-missing", request.target().name())
+              : Text.of("policy.unknown-group", name));
     }
     return name;
   }
@@ -156,17 +151,18 @@ public final class GatePolicies {
       people++;
     }
     if (people < approvals.size()) {
-      throw nobody(
-          request,
-          "%d approvals by different approvers are needed and the groups have %d; add members in tasuki.yml"
-              .formatted(approvals.size(), people));
+      throw nobody(request, Text.of("policy.too-few-members", approvals.size(), people));
     }
   }
 
-  private static RunbookException nobody(GateRequest request, String why) {
+  private static RunbookException nobody(GateRequest request, Text why) {
     return new RunbookException(
         RunbookError.CONFIGURATION_INVALID,
-        "nobody may pass the gate \"%s\" (risk %s, environment \"%s\"): %s"
-            .formatted(request.gate(), request.risk().word(), request.target().environment(), why));
+        Text.of(
+            "policy.nobody-approves",
+            request.gate(),
+            request.risk().word(),
+            request.target().environment(),
+            why));
   }
 }

@@ -130,8 +130,7 @@ public final class IncidentNames {
   public void checkForDrill(IncidentOpening opening, Target place) {
     if (opening.drill() && place.isPlace() && !configuration.incidents().forDrills(place.name())) {
       throw new RunbookException(
-          RunbookError.INCIDENT_REFUSED,
-          Text.of("the-incident-is-a-drill-and-is-not-marked", place.name()));
+          RunbookError.INCIDENT_REFUSED, Text.of("incident.target-not-for-drills", place.name()));
     }
   }
 
@@ -175,7 +174,7 @@ public final class IncidentNames {
     return new RunbookException(
         RunbookError.PARAMETER_INVALID,
         Text.of(
-            "tasuki-yml-has-no-that-fits-here-expected-one",
+            "incident.unknown-name",
             ShortText.of(TerminalText.line(name), 100),
             ShortText.of(String.join(", ", known), 300)));
   }

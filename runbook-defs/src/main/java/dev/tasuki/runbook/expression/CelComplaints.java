@@ -28,19 +28,19 @@ final class CelComplaints {
 
   private CelComplaints() {}
 
-  static String atRunTime(CelEvaluationException e) {
+  static Text atRunTime(CelEvaluationException e) {
     if (e.getErrorCode() == CelErrorCode.ITERATION_BUDGET_EXCEEDED) {
-      return "its loops take more than %d rounds; write \"x in list\" in place of a loop inside a loop"
-          .formatted(CelEnvironment.MOST_ITERATIONS);
+      return Text.of("cel.too-many-rounds", CelEnvironment.MOST_ITERATIONS);
     }
-    String message = e.getMessage() == null ? "it fails" : e.getMessage();
-    return plain(message.replaceFirst("^evaluation error( at [^:]+:\\d+)?: ", "")).english();
+    String message = e.getMessage();
+    if (message == null) {
+      return Text.of("cel.failed");
+    }
+    return plain(message.replaceFirst("^evaluation error( at [^:]+:\\d+)?: ", ""));
   }
 
-  static String atCompileTime(List<CelIssue> issues) {
-    return issues.isEmpty()
-        ? "it does not compile"
-        : plain(issues.getFirst().getMessage()).english();
+  static Text atCompileTime(List<CelIssue> issues) {
+    return issues.isEmpty() ? Text.of("cel.not-compiled") : plain(issues.getFirst().getMessage());
   }
 
   /** One of CEL's messages, without its own names for operators and types. */

@@ -41,7 +41,7 @@ public final class Expressions {
           "alert", "failure", "input", "now", "params", "result", "run", "state", "steps", "target",
           "vars");
 
-  private static final String ABSENT = "a value in it is absent; say what counts then: .orValue(…)";
+  private static final Text ABSENT = Text.of("cel.operand-absent");
   private static final int MOST_PROGRAMS = 5_000;
   private static final ProgramPlanner PLANNER =
       ShallowConverter.plannerOf(CelEnvironment.runtime());
@@ -80,7 +80,7 @@ public final class Expressions {
     if (value instanceof Boolean holds) {
       return holds;
     }
-    throw invalid(condition.text(), "it gives " + kind(value) + ", expected true or false", null);
+    throw invalid(condition.text(), Text.of("expression.not-boolean", kind(value)), null);
   }
 
   /** Whether an expression failed since a map lacks a key that it asks for. */
@@ -146,7 +146,7 @@ public final class Expressions {
   public static Object renderTree(Object jsonTree, Bindings bindings) {
     Object value = renderNode(jsonTree, bindings);
     if (value instanceof Optional<?> optional && optional.isEmpty()) {
-      throw invalid(String.valueOf(jsonTree), "it gives nothing, expected a value", null);
+      throw invalid(String.valueOf(jsonTree), Text.of("expression.absent"), null);
     }
     return Values.toJson(value);
   }
@@ -160,7 +160,7 @@ public final class Expressions {
             (key, value) -> {
               String name = text(parse(key.toString()).parts(), bindings, UnaryOperator.identity());
               if (rendered.put(name, renderNode(value, bindings)) != null) {
-                throw invalid(key.toString(), "\"" + name + "\" is a key here already", null);
+                throw invalid(key.toString(), Text.of("expression.duplicate-key", name), null);
               }
             });
         yield rendered;
@@ -176,7 +176,7 @@ public final class Expressions {
         .flaw()
         .ifPresent(
             flaw -> {
-              throw invalid(text, flaw.message().english(), null);
+              throw invalid(text, flaw.message(), null);
             });
     return parsed;
   }
@@ -196,9 +196,7 @@ public final class Expressions {
                       () ->
                           invalid(
                               code.text(),
-                              "it gives "
-                                  + kind(value)
-                                  + ", which is no text; join a list: .join(\", \")",
+                              Text.of("expression.value-not-text", kind(value)),
                               null)));
         }
       }
@@ -210,7 +208,7 @@ public final class Expressions {
     Program program = program(text, bindings);
     try {
       return Values.fromCel(program.eval(bindings.variables()))
-          .orElseThrow(() -> invalid(text, "it gives no value that Tasuki knows", null));
+          .orElseThrow(() -> invalid(text, Text.of("expression.unknown-type"), null));
     } catch (CelEvaluationException e) {
       throw invalid(text, absent(e) ? ABSENT : CelComplaints.atRunTime(e), e);
     }
@@ -248,26 +246,25 @@ public final class Expressions {
     }
   }
 
-  private static String kind(Object value) {
+  private static Text kind(Object value) {
     return switch (value) {
-      case String text -> "text";
-      case Long whole -> "a whole number";
-      case Double real -> "a number";
-      case Boolean bool -> "true or false";
-      case Optional<?> optional -> "an optional (open it: .orValue(…))";
-      case List<?> list -> "a list";
-      case Map<?, ?> map -> "a map";
-      default -> "a " + value.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+      case String text -> Text.of("value.kind.text");
+      case Long whole -> Text.of("expected.whole");
+      case Double real -> Text.of("expected.number");
+      case Boolean bool -> Text.of("expected.bool");
+      case Optional<?> optional -> Text.of("value.kind.optional");
+      case List<?> list -> Text.of("yaml.kind.list");
+      case Map<?, ?> map -> Text.of("value.kind.map");
+      default ->
+          Text.of("value.kind.other", value.getClass().getSimpleName().toLowerCase(Locale.ROOT));
     };
   }
 
-  private static RunbookException invalid(
-      String text, String complaint, @Nullable Throwable cause) {
+  private static RunbookException invalid(String text, Text complaint, @Nullable Throwable cause) {
     String shown = ShortText.of(text, 201);
     RunbookException invalid =
         new RunbookException(
-            RunbookError.EXPRESSION_INVALID,
-            Text.of("expression-no-value", shown, Text.unkeyed(complaint)));
+            RunbookError.EXPRESSION_INVALID, Text.of("expression.no-value", shown, complaint));
     invalid.initCause(cause);
     return invalid;
   }

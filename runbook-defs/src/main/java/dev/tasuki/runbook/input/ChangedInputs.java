@@ -57,39 +57,31 @@ public final class ChangedInputs {
   }
 
   /** Everything that is wrong with the changes; empty if nothing is. */
-  public List<String> complaints(
+  public List<Text> complaints(
       String action, SortedMap<String, Object> input, SortedMap<String, Object> changes) {
     Optional<ActionContract<?, ?>> contract = catalogue.find(action);
     if (contract.isEmpty()) {
-      return List.of("this release of Tasuki knows no action \"" + action + "\"");
+      return List.of(Text.of("retry.unknown-action", action));
     }
     return switch (contract.get().choose(input)) {
       case ContractFacts facts -> complaints(facts, changes);
-      case Choice.Missing missing -> List.of(missing.message());
-      case Choice.Unknown unknown -> List.of(unknown.message());
+      case Choice.Missing missing -> List.of(missing.text());
+      case Choice.Unknown unknown -> List.of(unknown.text());
     };
   }
 
-  private static List<String> complaints(ContractFacts facts, SortedMap<String, Object> changes) {
-    List<String> complaints = new ArrayList<>();
+  private static List<Text> complaints(ContractFacts facts, SortedMap<String, Object> changes) {
+    List<Text> complaints = new ArrayList<>();
     List<String> names = facts.schema().inputs().stream().map(ContractSchema.Input::name).toList();
     changes.forEach(
         (name, value) -> {
           Optional<ContractSchema.Input> input = facts.schema().input(name);
           if (input.isEmpty()) {
             complaints.add(
-                "the action \"%s\" has no input \"%s\"%s"
-                    .formatted(
-                        facts.action(),
-                        InputFit.shown(name),
-                        NearestName.hint(name, names, Text.of("known.inputs"))
-                            .map(hint -> "; " + hint)
-                            .orElse("")));
+                Text.of("retry.unknown-input", facts.action(), InputFit.shown(name))
+                    .then(NearestName.hint(name, names, Text.of("known.inputs"))));
           } else if (input.get().constant() || facts.constants().containsKey(name)) {
-            complaints.add(
-                "the input \"%s\" decides what the action does and cannot be changed; undo or abort,"
-                        .formatted(name)
-                    + " and start a runbook that does the other thing");
+            complaints.add(Text.of("retry.constant-input", name));
           } else {
             complaints.addAll(new InputFit(input.get()).complaints(value));
           }

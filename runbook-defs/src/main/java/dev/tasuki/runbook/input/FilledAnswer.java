@@ -72,25 +72,19 @@ public record FilledAnswer(SortedMap<String, ValueType> fields, boolean open) {
   }
 
   /** Everything that is wrong with typed fields, those that are missing included. */
-  public List<String> complaints(SortedMap<String, Object> given, List<String> needed) {
-    List<String> complaints = new ArrayList<>();
+  public List<Text> complaints(SortedMap<String, Object> given, List<String> needed) {
+    List<Text> complaints = new ArrayList<>();
     for (String name : needed) {
       if (!given.containsKey(name)) {
-        complaints.add(
-            "the field \"%s\" is missing, which later steps read; give %s=VALUE, %s"
-                .formatted(name, name, type(name).word()));
+        complaints.add(Text.of("by-hand.field-missing", name, name, type(name).word()));
       }
     }
     given.forEach(
         (name, value) -> {
           if (!open && !fields.containsKey(name)) {
             complaints.add(
-                "it answers no field \"%s\"%s"
-                    .formatted(
-                        InputFit.shown(name),
-                        NearestName.hint(name, fields.keySet(), Text.of("known.fields"))
-                            .map(hint -> "; " + hint)
-                            .orElse("")));
+                Text.of("by-hand.unknown-field", InputFit.shown(name))
+                    .then(NearestName.hint(name, fields.keySet(), Text.of("known.fields"))));
             return;
           }
           AnswerCompletion.complete(type(name), new TreeMap<>(), value)
@@ -98,11 +92,10 @@ public record FilledAnswer(SortedMap<String, ValueType> fields, boolean open) {
               .forEach(
                   flaw ->
                       complaints.add(
-                          "the field \"%s\"%s: %s"
-                              .formatted(
-                                  name,
-                                  flaw.path().isEmpty() ? "" : " at " + flaw.path(),
-                                  flaw.message().english().replace("the answer is", "it is"))));
+                          flaw.path().isEmpty()
+                              ? Text.of("answer.given-field", name, flaw.message())
+                              : Text.of(
+                                  "answer.given-field-at", name, flaw.path(), flaw.message())));
         });
     return complaints;
   }

@@ -3,6 +3,7 @@ package dev.tasuki.runbook.input;
 import dev.tasuki.catalogue.Catalogue;
 import dev.tasuki.catalogue.ContractFacts;
 import dev.tasuki.catalogue.ContractSchema;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ public final class GivenInputs {
   }
 
   /** Everything that the action refuses; empty if it takes them, or nobody knows it. */
-  public List<String> complaints(String action, SortedMap<String, Object> input) {
+  public List<Text> complaints(String action, SortedMap<String, Object> input) {
     return catalogue.find(action).map(contract -> contract.choose(input)).orElse(null)
             instanceof ContractFacts facts
         ? complaints(facts.schema().inputs(), input)
@@ -26,9 +27,9 @@ public final class GivenInputs {
   }
 
   /** Everything that is wrong with the values that are given for these inputs, by name. */
-  public static List<String> complaints(
+  public static List<Text> complaints(
       List<ContractSchema.Input> inputs, SortedMap<String, Object> given) {
-    SortedMap<String, List<String>> complaints = new TreeMap<>();
+    SortedMap<String, List<Text>> complaints = new TreeMap<>();
     for (ContractSchema.Input input : inputs) {
       Object value = given.get(input.name());
       if (value != null) {

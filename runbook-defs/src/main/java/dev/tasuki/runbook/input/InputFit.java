@@ -5,6 +5,7 @@ import dev.tasuki.catalogue.value.InputLimits;
 import dev.tasuki.catalogue.value.InputLimits.LimitKind;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.type.MomentText;
 import dev.tasuki.values.type.ValueType;
@@ -18,13 +19,13 @@ final class InputFit {
   private static final int SHOWN = 80;
 
   private final ContractSchema.Input input;
-  private final List<String> complaints = new ArrayList<>();
+  private final List<Text> complaints = new ArrayList<>();
 
   InputFit(ContractSchema.Input input) {
     this.input = input;
   }
 
-  List<String> complaints(Object value) {
+  List<Text> complaints(Object value) {
     fits(value, input.type());
     return List.copyOf(complaints);
   }
@@ -54,10 +55,7 @@ final class InputFit {
       case ValueType.Structure _ when value instanceof Map<?, ?> fields -> fields(fields);
       case ValueType.Maybe maybe -> fits(value, maybe.of());
       case ValueType.Dyn _ -> {}
-      case ValueType.Secret _ ->
-          complaints.add(
-              "the input \"%s\" takes a reference to a secret, \"secret:provider/name\""
-                  .formatted(input.name()));
+      case ValueType.Secret _ -> complaints.add(Text.of("input.secret.literal", input.name()));
       case ValueType.Text _,
           ValueType.Int _,
           ValueType.Real _,
@@ -68,12 +66,14 @@ final class InputFit {
           ValueType.Mapping _,
           ValueType.Structure _ ->
           complaints.add(
-              "the input \"%s\" is \"%s\", expected %s%s"
-                  .formatted(
+              input.example().isEmpty()
+                  ? Text.of("input.given-type", input.name(), shown(value), type.word())
+                  : Text.of(
+                      "input.given-type-example",
                       input.name(),
                       shown(value),
                       type.word(),
-                      input.example().isEmpty() ? "" : ", such as \"" + input.example() + "\""));
+                      input.example()));
     }
   }
 
@@ -86,24 +86,28 @@ final class InputFit {
                     field -> complaints.addAll(new InputFit(field).complaints(value)),
                     () ->
                         complaints.add(
-                            "\"%s\" has no field \"%s\""
-                                .formatted(input.name(), shown(String.valueOf(name))))));
+                            Text.of("field.unknown", input.name(), shown(String.valueOf(name))))));
     for (ContractSchema.Input field : input.fields()) {
       if (field.required() && !given.containsKey(field.name())) {
         complaints.add(
-            "\"%s\" needs the field \"%s\": %s"
-                .formatted(input.name(), field.name(), field.description()));
+            Text.of(
+                "input.needs-field",
+                input.name(),
+                field.name(),
+                Text.ofContract(field.description())));
       }
     }
   }
 
   private void limits(ValueType type, Object value) {
-    String example = "; such as \"" + input.example() + "\"";
+
     new InputLimits(input, InputFit::shown)
         .brokenBy(type, value)
         .map(
             broken ->
-                broken.message().english() + (broken.kind() == LimitKind.PATTERN ? example : ""))
+                broken.kind() == LimitKind.PATTERN
+                    ? broken.message().then(Text.of("input.given-example", input.example()))
+                    : broken.message())
         .ifPresent(complaints::add);
   }
 

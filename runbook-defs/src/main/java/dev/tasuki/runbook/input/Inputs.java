@@ -58,10 +58,9 @@ public final class Inputs {
     if (!rest.isEmpty()) {
       throw invalid(action, Text.of("input.unknown", rest.firstKey()));
     }
-    List<String> complaints = GivenInputs.complaints(inputs, given);
+    List<Text> complaints = GivenInputs.complaints(inputs, given);
     if (!complaints.isEmpty()) {
-      throw invalid(
-          action, Text.unkeyed(String.join("; ", ShortList.of(complaints, MOST_COMPLAINTS))));
+      throw invalid(action, Text.sentences(ShortList.ofTexts(complaints, MOST_COMPLAINTS)));
     }
     try {
       return Json.convert(complete, contract.input());
@@ -90,11 +89,7 @@ public final class Inputs {
     }
     String what = "input " + input.name();
     return DurationText.parse(value.toString())
-        .orElseThrow(
-            () ->
-                invalid(
-                    action,
-                    Text.unkeyed(DurationText.complaint(what, GivenInputs.shown(value)).english())))
+        .orElseThrow(() -> invalid(action, DurationText.complaint(what, GivenInputs.shown(value))))
         .toString();
   }
 

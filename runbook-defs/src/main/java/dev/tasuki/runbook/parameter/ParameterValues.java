@@ -59,15 +59,22 @@ public final class ParameterValues {
    * {@code true}, {@code 90s}, {@code a,b}), and fills in defaults. All complaints at once.
    */
   public static Checked check(RunbookDefinition runbook, Map<String, ?> given) {
-    return check(runbook.parameters(), Text.of("subject.runbook.named", runbook.id()), given);
+    return check(
+        runbook.parameters(), Text.of("subject.runbook.named", runbook.id()), given, false);
   }
 
-  /** As above, for what is no runbook: a block, a guard, the fields of a form. */
+  /** As above, for what is no runbook: a block or a guard. */
   public static Checked check(List<Parameter> parameters, Map<String, ?> given) {
-    return check(parameters, Text.of("subject.it"), given);
+    return check(parameters, Text.of("subject.it"), given, false);
   }
 
-  private static Checked check(List<Parameter> parameters, Text owner, Map<String, ?> written) {
+  /** As above, for the fields of a form. */
+  public static Checked checkFields(List<Parameter> fields, Map<String, ?> given) {
+    return check(fields, Text.of("subject.it"), given, true);
+  }
+
+  private static Checked check(
+      List<Parameter> parameters, Text owner, Map<String, ?> written, boolean ofForm) {
     SortedMap<String, Object> given = renamed(parameters, written);
     SortedMap<String, Object> values = new TreeMap<>();
     List<Complaint> complaints = new ArrayList<>();
@@ -78,13 +85,13 @@ public final class ParameterValues {
       if (value.isEmpty()) {
         parameter.defaultValue().ifPresent(preset -> values.put(parameter.name(), preset));
         if (parameter.required()) {
-          complaints.add(missing(parameter));
+          complaints.add(missing(parameter, ofForm));
         }
         continue;
       }
       switch (ParameterReading.of(parameter, value.get())) {
         case ParameterReading.Good good -> values.put(parameter.name(), good.json());
-        case ParameterReading.Bad bad -> complaints.add(wrong(parameter, value.get(), bad));
+        case ParameterReading.Bad bad -> complaints.add(wrong(parameter, value.get(), bad, ofForm));
       }
     }
     for (String name : given.keySet()) {
@@ -95,7 +102,10 @@ public final class ParameterValues {
                     () ->
                         new Complaint(
                             name,
-                            Text.of("argument.unknown", owner, shown(name)),
+                            Text.of(
+                                ofForm ? "form.field.unknown" : "argument.unknown",
+                                owner,
+                                shown(name)),
                             NearestName.hint(name, known, Text.of("known.parameters")))));
       }
     }
@@ -140,21 +150,37 @@ public final class ParameterValues {
                     Optional.of(Text.of("parameter.both-names.hint", parameter.name()))));
   }
 
-  private static Complaint missing(Parameter parameter) {
+  private static Complaint missing(Parameter parameter, boolean ofForm) {
     String type = parameter.type().word();
     return new Complaint(
         parameter.name(),
         parameter
             .description()
-            .map(what -> Text.of("parameter.missing-described", parameter.name(), type, what))
-            .orElseGet(() -> Text.of("parameter.missing", parameter.name(), type)),
+            .map(
+                what ->
+                    Text.of(
+                        ofForm ? "form.field.missing-described" : "parameter.missing-described",
+                        parameter.name(),
+                        type,
+                        what))
+            .orElseGet(
+                () ->
+                    Text.of(
+                        ofForm ? "form.field.missing" : "parameter.missing",
+                        parameter.name(),
+                        type)),
         Optional.of(Text.of("parameter.missing.hint", parameter.name())));
   }
 
-  private static Complaint wrong(Parameter parameter, Object value, ParameterReading.Bad bad) {
+  private static Complaint wrong(
+      Parameter parameter, Object value, ParameterReading.Bad bad, boolean ofForm) {
     return new Complaint(
         parameter.name(),
-        Text.of("parameter.wrong", parameter.name(), shown(value.toString()), bad.expected()),
+        Text.of(
+            ofForm ? "form.field.wrong" : "parameter.wrong",
+            parameter.name(),
+            shown(value.toString()),
+            bad.expected()),
         parameter.choices().isEmpty()
             ? Optional.empty()
             : NearestName.of(

@@ -192,7 +192,7 @@ public final class PlannedSteps {
       } else {
         switch (facts.inverse()) {
           case Inverse.ByAction inverse -> undo = Optional.of(inverse.action());
-          case Inverse.NotNeeded reason -> noUndo = Optional.of(Text.unkeyed(reason.why()));
+          case Inverse.NotNeeded reason -> noUndo = Optional.of(Text.ofContract(reason.why()));
           case Inverse.Unknown _ -> noUndo = Optional.of(Text.EMPTY);
         }
       }

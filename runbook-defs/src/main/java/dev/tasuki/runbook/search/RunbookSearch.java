@@ -237,7 +237,7 @@ public final class RunbookSearch {
             .toList();
     List<Text> reasons = new ArrayList<>();
     if (!named.isEmpty()) {
-      reasons.add(Text.of("its-trigger-names", String.join(", ", named)));
+      reasons.add(Text.of("search.by-trigger", String.join(", ", named)));
     }
     Set<String> told = SearchText.terms(String.join(" ", named)).keySet();
     SortedMap<String, Double> weights = new TreeMap<>();
@@ -268,14 +268,14 @@ public final class RunbookSearch {
     boolean complete =
         !typed.isEmpty() && Stream.of(typed.split("\\s+", -1)).allMatch(one.text()::contains);
     if (complete && reasons.isEmpty()) {
-      reasons.add(Text.of("its-texts-contain", typed));
+      reasons.add(Text.of("search.by-texts", typed));
     }
     if (asked.complaint().isPresent()
         && one.runbook().definition().id().equals(BareComplaint.FIRST_RUNBOOK)) {
-      reasons.addFirst(Text.of("it-finds-an-unknown-cause"));
+      reasons.addFirst(Text.of("search.as-diagnosis"));
     }
     if (!asked.category().isEmpty()) {
-      reasons.add(Text.of("it-is-of-the-category", asked.category()));
+      reasons.add(Text.of("search.by-category", asked.category()));
     }
     return new Scored(
         new Ranked(one.runbook(), named.size(), said.size(), complete, List.copyOf(reasons)),

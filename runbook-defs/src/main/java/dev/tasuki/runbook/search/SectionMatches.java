@@ -77,11 +77,11 @@ final class SectionMatches {
 
   private Text has(Text words) {
     return switch (section) {
-      case TITLE -> Text.of("its-name-or-title-has", words);
+      case TITLE -> Text.of("search.in-title", words);
       case SYMPTOMS -> Text.of("search.symptoms", words);
-      case TRIGGERS -> Text.of("its-trigger-has", words);
-      case SUMMARY -> Text.of("its-summary-or-category-has", words);
-      case EXAMPLES -> Text.of("people-describe-its-trouble-with", words);
+      case TRIGGERS -> Text.of("search.in-trigger", words);
+      case SUMMARY -> Text.of("search.in-summary", words);
+      case EXAMPLES -> Text.of("search.in-symptoms", words);
     };
   }
 }

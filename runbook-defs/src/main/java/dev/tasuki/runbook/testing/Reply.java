@@ -1,6 +1,7 @@
 package dev.tasuki.runbook.testing;
 
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,7 +22,7 @@ public sealed interface Reply {
   }
 
   /** The target refuses, or fails. */
-  record Fails(RunbookError code, String message) implements Reply {}
+  record Fails(RunbookError code, Text message) implements Reply {}
 
   /**
    * The worker dies before, or right after, the effect.

@@ -235,7 +235,10 @@ final class ReplyParser {
     Optional<Reply> error =
         reader
             .word("error", ERRORS)
-            .map(code -> new Reply.Fails(code, message.orElse("the test says so")));
+            .map(
+                code ->
+                    new Reply.Fails(
+                        code, message.map(Text::literal).orElse(Text.of("test.default-reason"))));
     reader.done();
     return error;
   }

@@ -6,13 +6,14 @@ import dev.tasuki.runbook.definition.Parameter;
 import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Template;
 import dev.tasuki.runbook.definition.Trigger;
+import dev.tasuki.values.message.Text;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says which label or annotation an alert would have to have. */
@@ -29,22 +30,21 @@ public final class MissingFields {
    * @param what is made of the template, such as {@code the target}
    */
   static RunbookException explain(
-      String what, String template, SortedMap<String, Object> alert, RunbookException failure) {
-    String missing =
+      Text what, String template, SortedMap<String, Object> alert, RunbookException failure) {
+    Optional<Text> missing =
         FIELD
             .matcher(template)
             .results()
             .filter(field -> !has(alert, field))
             .map(MissingFields::needed)
-            .collect(Collectors.toCollection(TreeSet::new))
-            .stream()
-            .collect(Collectors.joining(" and no "));
+            .distinct()
+            .sorted(Comparator.comparing(Text::english))
+            .reduce((first, next) -> Text.of("alert.missing.and", first, next));
     return missing.isEmpty()
         ? failure
         : new RunbookException(
             RunbookError.EXPRESSION_INVALID,
-            "the alert has no %s, of which the trigger makes %s; add it to the alert, or change the trigger"
-                .formatted(missing, what),
+            Text.of("alert.missing-fields", missing.get(), what),
             failure);
   }
 
@@ -67,11 +67,11 @@ public final class MissingFields {
         .toList();
   }
 
-  private static String needed(MatchResult field) {
+  private static Text needed(MatchResult field) {
     return switch (field.group(1)) {
-      case "annotations" -> "annotation \"" + name(field) + "\"";
-      case "object" -> "label \"" + AlertObject.labelOf(name(field)) + "\"";
-      default -> "label \"" + name(field) + "\"";
+      case "annotations" -> Text.of("alert.missing.annotation", name(field));
+      case "object" -> Text.of("alert.missing.label", AlertObject.labelOf(name(field)));
+      default -> Text.of("alert.missing.label", name(field));
     };
   }
 

@@ -167,7 +167,7 @@ public final class TriggerMatcher {
     try {
       return List.of(Expressions.text(template, bindings));
     } catch (RunbookException e) {
-      throw MissingFields.explain("the target", template.text(), alert, e);
+      throw MissingFields.explain(Text.of("subject.target"), template.text(), alert, e);
     }
   }
 
@@ -190,7 +190,7 @@ public final class TriggerMatcher {
                 // Without it an optional parameter has its default.
                 if (required(runbook, name)) {
                   throw MissingFields.explain(
-                      "the parameter \"" + name + "\"", value.toString(), alert, e);
+                      Text.of("subject.parameter.quoted", name), value.toString(), alert, e);
                 }
               }
             });

@@ -147,7 +147,7 @@ class ReviewedPreviewsTest {
 
     Object with = Expressions.renderTree(look.with(), bindings(change, Map.of(), read, Map.of()));
     assertThat(GivenInputs.complaints(read.inputs(), new TreeMap<>(Map.of("params", with))))
-        .filteredOn(complaint -> !complaint.contains("characters"))
+        .filteredOn(complaint -> !complaint.english().contains("characters"))
         .as(look.operation())
         .isEmpty();
   }

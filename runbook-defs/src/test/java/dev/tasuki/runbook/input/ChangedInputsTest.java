@@ -3,6 +3,7 @@ package dev.tasuki.runbook.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.catalogue.StandardCatalogue;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -24,7 +25,8 @@ class ChangedInputsTest {
 
   private List<String> complaints(String name, Object typed) {
     SortedMap<String, Object> input = of("node", "n1");
-    return inputs.complaints(DRAIN, input, inputs.typed(DRAIN, input, of(name, typed)));
+    return Text.inEnglish(
+        inputs.complaints(DRAIN, input, inputs.typed(DRAIN, input, of(name, typed))));
   }
 
   @Test
@@ -69,6 +71,7 @@ class ChangedInputsTest {
   @Test
   void anActionThatThisReleaseDoesNotKnowTakesNoOtherInputs() {
     assertThat(inputs.complaints("no.such", of(), of("x", 1)))
+        .map(Text::english)
         .containsExactly("this release of Tasuki knows no action \"no.such\"");
     assertThat(inputs.typed("no.such", of(), new TreeMap<>(Map.of("x", "1"))))
         .containsEntry("x", "1");

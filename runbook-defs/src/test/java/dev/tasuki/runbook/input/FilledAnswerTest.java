@@ -3,6 +3,7 @@ package dev.tasuki.runbook.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.runbook.definition.Expression;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +42,7 @@ class FilledAnswerTest {
     given.put("nodes", "a");
     given.put("took", "x");
     assertThat(answer.complaints(given, List.of("count")))
+        .map(Text::english)
         .satisfiesExactly(
             one -> assertThat(one).contains("\"count\" is missing").contains("count=VALUE, int"),
             two -> assertThat(two).contains("no field \"cuont\"").contains("\"count\""),

@@ -12,6 +12,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.testing.Expectations.Wanted;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.testing.JapaneseProblems;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
 import dev.tasuki.values.problem.Problems;
@@ -221,7 +222,7 @@ final class RunbookTestParserTest {
     assertThat(own.answers().get("recovers"))
         .hasSize(2)
         .last()
-        .isEqualTo(new Reply.Fails(RunbookError.TARGET_DENIED, "the test says so"));
+        .isEqualTo(new Reply.Fails(RunbookError.TARGET_DENIED, Text.of("test.default-reason")));
     assertThat(own.people()).isEmpty();
     assertThat(own.expect().within().map(Wanted::value)).contains(Duration.ofMinutes(90));
     assertThat(own.expect().failedRollbacks().value()).isEmpty();

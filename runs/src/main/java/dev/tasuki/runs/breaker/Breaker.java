@@ -3,6 +3,7 @@ package dev.tasuki.runs.breaker;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.tasuki.problem.RunbookError;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -76,25 +77,22 @@ public record Breaker(
   }
 
   /** What is held back, why, until when, and what a person can do, in one line. */
-  public String inWords() {
-    String where = "\"%s\" on \"%s\"".formatted(runbook, target);
-    String why =
+  public Text inWords() {
+
+    Text why =
         switch (kind) {
           case STORM ->
               ofAllRunbooks()
-                  ? "alerts have started %d runs of all runbooks on \"%s\" within an hour, which is the limit for one target"
-                      .formatted(count, target)
-                  : "alerts have started %s %d times within an hour".formatted(where, count);
-          case LOOP ->
-              "%s seems to trigger itself: %d times in a row its alert came back after what it changed"
-                  .formatted(where, count);
+                  ? Text.of("breaker.target-storm", count, target)
+                  : Text.of("breaker.storm", runbook, target, count);
+          case LOOP -> Text.of("breaker.loop", runbook, target, count);
         };
-    return "%s; %s alerts only propose it, and nothing was started. A person starts it by: %s; alerts start it again after: %s"
-        .formatted(
-            why,
-            until.map(at -> "until " + at).orElse("until a person closes the breaker"),
-            command,
-            close());
+    return Text.of(
+        "breaker.open",
+        why,
+        until.map(at -> Text.of("breaker.until-time", at)).orElse(Text.of("breaker.until-closed")),
+        command,
+        close());
   }
 
   public String close() {

@@ -189,18 +189,17 @@ public record StormBoard(String target, List<AdmittedStart> starts, List<Breaker
                 () ->
                     new RunbookException(
                         RunbookError.SWITCH_REFUSED,
-                        Text.of("no-breaker-on", order.runbook(), target)));
+                        Text.of("breaker.not-open-on-target", order.runbook(), target)));
     if (!order.target().equals(target)) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG, Text.of("order-about-target", order.target(), target));
+          RunbookError.USAGE_WRONG, Text.of("breaker.other-target", order.target(), target));
     }
     if (order.reason().isBlank()) {
       throw new RunbookException(RunbookError.REASON_MISSING, Text.of("reason.breaker"));
     }
     if (!order.opened().equals(open.opened())) {
       throw new RunbookException(
-          RunbookError.SWITCH_REFUSED,
-          Text.of("order-about-breaker", order.opened(), open.opened()));
+          RunbookError.SWITCH_REFUSED, Text.of("breaker.reopened", order.opened(), open.opened()));
     }
   }
 

@@ -27,17 +27,17 @@ public record Pause(
   public Text inWords() {
     Text paused =
         switch (scope) {
-          case RUN -> Text.of("run", name, by, since);
-          case TARGET -> Text.of("target", name, by, since);
-          case EVERYTHING -> Text.of("all", by, since);
+          case RUN -> Text.of("pause.of-run", name, by, since);
+          case TARGET -> Text.of("pause.of-target", name, by, since);
+          case EVERYTHING -> Text.of("pause.of-everything", by, since);
         };
-    Text why = by.equals("tasuki") ? Text.unkeyed(reason) : Text.literal(reason);
+    Text why = by.equals("tasuki") ? Text.beside(reason, Switchboard.LOST) : Text.literal(reason);
     return reason.isBlank() ? paused : Text.join(": ", paused, why);
   }
 
   /** The same, with the command that resumes it. */
   public Text withWayOn() {
-    return Text.of("go-on", inWords(), resume());
+    return Text.of("pause.how-to-resume", inWords(), resume());
   }
 
   public String resume() {

@@ -32,9 +32,7 @@ public record Switchboard(
   public static final String LOST_BY = "tasuki";
 
   /** Why everything is paused then. */
-  public static final String LOST =
-      "Temporal lost the record of pauses and freezes, and it could not be rebuilt completely, so"
-          + " nothing is changed until two members have resumed everything";
+  public static final Text LOST = Text.of("lost.incomplete");
 
   private static final int RESUMED = 50;
   private static final int PAUSED = 500;
@@ -117,7 +115,9 @@ public record Switchboard(
                     pause.at(),
                     line.resumers()))
         .orElseGet(
-            () -> new Pause(line.scope(), line.name(), LOST_BY, LOST, begun, line.resumers()));
+            () ->
+                new Pause(
+                    line.scope(), line.name(), LOST_BY, LOST.english(), begun, line.resumers()));
   }
 
   /**
@@ -135,7 +135,8 @@ public record Switchboard(
         .ifPresent(
             last -> {
               throw new RunbookException(
-                  RunbookError.SWITCH_REFUSED, Text.of("older", order.at(), last.at()));
+                  RunbookError.SWITCH_REFUSED,
+                  Text.of("pause.order-too-old", order.at(), last.at()));
             });
     if (order.paused()) {
       checkPause(order, open);
@@ -158,11 +159,11 @@ public record Switchboard(
       throw new RunbookException(
           RunbookError.SWITCH_REFUSED,
           order.scope() == SwitchScope.RUN
-              ? "the run is paused already; tasuki freezes says by whom and why"
-              : shown(open.get()).inWords() + ". Nothing was changed.");
+              ? Text.of("run.twice")
+              : Text.of("pause.already", shown(open.get()).inWords()));
     }
     if (paused().size() >= PAUSED) {
-      throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("most", PAUSED));
+      throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("pause.too-many", PAUSED));
     }
   }
 
@@ -170,15 +171,16 @@ public record Switchboard(
     if (open.isEmpty()) {
       throw new RunbookException(
           RunbookError.SWITCH_REFUSED,
-          "%s is not paused; tasuki freezes lists what is"
-              .formatted(
-                  order.scope() == SwitchScope.EVERYTHING
-                      ? "everything"
-                      : order.scope().word() + " \"" + order.name() + "\""));
+          switch (order.scope()) {
+            case EVERYTHING -> Text.of("not-paused.all");
+            case RUN -> Text.of("not-paused.one-run", order.name());
+            case TARGET -> Text.of("not-paused.one-target", order.name());
+          });
     }
     if (open.get().resumers().contains(order.person().name())) {
       throw new RunbookException(
-          RunbookError.ALREADY_DECIDED, Text.of("second", order.person().name()));
+          RunbookError.ALREADY_DECIDED,
+          Text.of("pause.needs-second-person", order.person().name()));
     }
   }
 
@@ -212,8 +214,7 @@ public record Switchboard(
               () ->
                   new RunbookException(
                       RunbookError.SWITCH_REFUSED,
-                      "no freeze \"%s\" was declared; declared: %s"
-                          .formatted(order.name(), names())));
+                      Text.of("freeze.unknown", order.name(), names())));
       if (!order.at().isAfter(declared.at())) {
         throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("freeze.older"));
       }
@@ -236,10 +237,11 @@ public record Switchboard(
     }
   }
 
-  private String names() {
+  private Text names() {
     return freezes.isEmpty()
-        ? "none"
-        : String.join(", ", freezes.stream().map(freeze -> freeze.body().name()).toList());
+        ? Text.of("value.none")
+        : Text.literal(
+            String.join(", ", freezes.stream().map(freeze -> freeze.body().name()).toList()));
   }
 
   /** The declared freeze of this name. */

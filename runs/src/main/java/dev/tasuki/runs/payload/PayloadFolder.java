@@ -1,5 +1,6 @@
 package dev.tasuki.runs.payload;
 
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -91,7 +92,7 @@ public final class PayloadFolder implements SharedStore {
       throw new PayloadStoreException(e);
     }
     if (!PayloadStore.digestOf(bytes).equals(digest)) {
-      throw new PayloadStoreException("what is stored under " + digest + " is not what was stored");
+      throw new PayloadStoreException(Text.of("payload.corrupted", digest));
     }
     return Optional.of(bytes);
   }

@@ -47,7 +47,7 @@ public final class HistoryKey {
    */
   public HistoryKey(String id, String text, Optional<Instant> retiredFrom) {
     if (!text.strip().matches("[A-Za-z0-9+/]{43}=")) {
-      throw new RunbookException(RunbookError.KEY_UNUSABLE, Text.of("key-unusable", id));
+      throw new RunbookException(RunbookError.KEY_UNUSABLE, Text.of("history-key.invalid", id));
     }
     byte[] secret = Base64.getDecoder().decode(text.strip());
     this.name =

@@ -66,12 +66,7 @@ public final class KeyText {
       var _ = point(key);
       return key;
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new RunbookException(
-          RunbookError.KEY_UNUSABLE,
-          "the public key \""
-              + id
-              + "\" is no Ed25519 key in base64; write the line that tasuki keys new printed",
-          e);
+      throw new RunbookException(RunbookError.KEY_UNUSABLE, Text.of("key.public", id), e);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.tasuki.runs.signature;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.message.Text;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.Signature;
@@ -66,9 +67,7 @@ public final class Signer {
       return signed;
     } catch (GeneralSecurityException e) {
       throw new RunbookException(
-          RunbookError.KEY_UNUSABLE,
-          "the key \"" + id + "\" does not sign (" + e.getClass().getSimpleName() + ")",
-          e);
+          RunbookError.KEY_UNUSABLE, Text.of("key.signs", id, e.getClass().getSimpleName()), e);
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.security.PublicKey;
 import java.util.Base64;
 import java.util.Optional;
@@ -57,19 +58,16 @@ public final class Verifier {
     String what = Signed.nameOf(signed.body().getClass());
     Optional<String> id = signed.keyId();
     if (id.isEmpty() || signed.signature().isEmpty()) {
-      throw refused("a " + what + " is not signed; starts and decisions go through the starter");
+      throw refused(Text.of("signature.missing", what));
     }
     Ed25519PublicKeyParameters key = keys.get(id.get());
     if (key == null) {
       throw refused(
-          "a %s is signed by the key \"%s\", and known here are: %s; add it under keys.verifying in"
-                  .formatted(what, shown(id.get()), String.join(", ", keys.keySet()))
-              + " tasuki.yml if it is one of yours");
+          Text.of(
+              "signature.unknown-key", what, shown(id.get()), String.join(", ", keys.keySet())));
     }
     if (!fits(key, signed.body(), signed.signature().get())) {
-      throw refused(
-          "the signature of a %s by the key \"%s\" does not fit what it stands under"
-              .formatted(what, id.get()));
+      throw refused(Text.of("signature.mismatch", what, id.get()));
     }
     return signed.body();
   }
@@ -92,7 +90,7 @@ public final class Verifier {
     return ShortText.of(line, 60);
   }
 
-  private static RunbookException refused(String why) {
+  private static RunbookException refused(Text why) {
     return new RunbookException(RunbookError.SIGNATURE_REFUSED, why);
   }
 }

@@ -10,8 +10,8 @@ public final class ChatNotes {
   private ChatNotes() {}
 
   /** The note that stays after a message could not be sent. */
-  public static Text failed(String why) {
-    return Text.of("run.chat", Text.unkeyed(why));
+  public static Text failed(Text why) {
+    return Text.of("run.chat", why);
   }
 
   public static boolean isFailure(Text note) {

@@ -56,13 +56,13 @@ public final class EarlierViews {
     if (!pause.matches()) {
       return Text.unkeyed(english);
     }
-    Text paused = Text.of("go-on", Text.unkeyed(pause.group(1)), pause.group(2));
-    return pause.group(3) == null ? paused : Text.of("what-done-undone", paused);
+    Text paused = Text.of("pause.how-to-resume", Text.unkeyed(pause.group(1)), pause.group(2));
+    return pause.group(3) == null ? paused : Text.of("pause.undo-follows", paused);
   }
 
   static Text note(Text note) {
     return after("People could not be told in chat: ", note)
-        .map(ChatNotes::failed)
+        .map(why -> ChatNotes.failed(Text.unkeyed(why)))
         .or(
             () ->
                 after("Slack is behind: it lacks the news since ", note)
@@ -77,9 +77,12 @@ public final class EarlierViews {
 
   static Text undo(Text undo) {
     return after("none: ", undo)
-        .map(why -> Text.of("none", why))
-        .or(() -> after("not needed: ", undo).map(why -> Text.of("not-needed", Text.unkeyed(why))))
-        .or(() -> after("none", undo).filter(String::isEmpty).map(_ -> Text.of("none.2")))
+        .map(why -> Text.of("undo.none-because", why))
+        .or(
+            () ->
+                after("not needed: ", undo)
+                    .map(why -> Text.of("undo.not-needed", Text.unkeyed(why))))
+        .or(() -> after("none", undo).filter(String::isEmpty).map(_ -> Text.of("value.none")))
         .orElse(undo);
   }
 
@@ -97,10 +100,10 @@ public final class EarlierViews {
   private static Text refusalLine(Text line) {
     Matcher field = FIELD.matcher(line.english());
     return field.matches()
-        ? RefusalLines.aboutField(field.group(1), line.english())
+        ? RefusalLines.aboutField(field.group(1), line)
         : after("was: ", line)
-            .map(value -> Text.of("was", value))
-            .or(() -> after("is: ", line).map(value -> Text.of("is", value)))
+            .map(value -> Text.of("difference.was", value))
+            .or(() -> after("is: ", line).map(value -> Text.of("difference.is", value)))
             .orElse(line);
   }
 

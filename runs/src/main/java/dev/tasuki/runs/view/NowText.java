@@ -71,7 +71,7 @@ public final class NowText {
       RunView view, Messages messages, Function<Text, String> shown) {
     if (view.state() == RunState.HELD && !view.held().isEmpty()) {
       Held first = view.held().getFirst();
-      return shown.apply(Text.of("held-at-waits", first.path(), String.join(", ", first.ways())));
+      return shown.apply(Text.of("now.held", first.path(), String.join(", ", first.ways())));
     }
     if (!view.questions().isEmpty()) {
       Question first = view.questions().getFirst();

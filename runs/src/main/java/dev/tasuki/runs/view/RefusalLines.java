@@ -2,7 +2,9 @@ package dev.tasuki.runs.view;
 
 import dev.tasuki.values.message.Text;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** A refusal says why in its first line. Further lines list what differs, is wrong or is open. */
 public final class RefusalLines {
@@ -17,20 +19,32 @@ public final class RefusalLines {
     if (known && english.startsWith(parts.getFirst().english() + "\n")) {
       return parts;
     }
-    if (field(refusal).isPresent()) {
+    List<String> lines = lines(english);
+    if (field(refusal).isPresent() || lines.equals(List.of(english))) {
       return List.of(refusal);
     }
-    return english
-        .lines()
+    if (refusal.isUnkeyed() || !known) {
+      return lines.stream().map(Text::unkeyed).toList();
+    }
+    List<String> japanese = lines(refusal.in(Locale.JAPANESE));
+    if (japanese.size() != lines.size() || japanese.equals(lines)) {
+      return lines.stream().map(Text::literal).toList();
+    }
+    return IntStream.range(0, lines.size())
+        .mapToObj(at -> Text.translated(lines.get(at), japanese.get(at)))
+        .toList();
+  }
+
+  private static List<String> lines(String text) {
+    return text.lines()
         .map(line -> line.strip().replaceFirst("^- ", ""))
         .filter(line -> !line.isEmpty())
-        .map(Text::unkeyed)
         .toList();
   }
 
   /** A line about one field of a form. */
-  public static Text aboutField(String field, String complaint) {
-    return Text.of("form.field", field, Text.unkeyed(complaint));
+  public static Text aboutField(String field, Text complaint) {
+    return Text.of("form.field", field, complaint);
   }
 
   /** The field that a line is about, if any. */

@@ -51,7 +51,7 @@ public record StepView(
 
   /** Its detail, unless that only quotes a condition of the runbook. */
   public Text detailInWords() {
-    return Stream.of("run.since", "chosen", "run.not-yet")
+    return Stream.of("run.since", "choice.because", "run.not-yet")
             .anyMatch(key -> detailText.argumentOf(key, 0).isPresent())
         ? Text.EMPTY
         : detailText;

@@ -17,7 +17,10 @@ public final class Stopped {
       return Optional.empty();
     }
     return Optional.of(
-        view.nowText().argumentOf("go-on", 1).map(Text::english).orElse("tasuki freezes"));
+        view.nowText()
+            .argumentOf("pause.how-to-resume", 1)
+            .map(Text::english)
+            .orElse("tasuki freezes"));
   }
 
   /** Whether a freeze is what the step waits for. */

@@ -133,7 +133,7 @@ final class StormBoardTest {
     Breaker loop = third.tell().orElseThrow();
     assertThat(loop.kind()).isEqualTo(Kind.LOOP);
     assertThat(loop.error()).isEqualTo(RunbookError.LOOP_BROKEN);
-    assertThat(loop.inWords()).contains("trigger itself").contains("2 times in a row");
+    assertThat(loop.inWords().english()).contains("trigger itself").contains("2 times in a row");
     assertThat(board.at(after(60 * 24 * 30)).breakers()).hasSize(1);
   }
 

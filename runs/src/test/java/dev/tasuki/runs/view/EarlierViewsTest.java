@@ -23,7 +23,8 @@ class EarlierViewsTest {
             + end;
     Text keyed = EarlierViews.now(RunState.PAUSED, Text.unkeyed(now));
     assertThat(keyed.english()).isEqualTo(now);
-    assertThat(keyed.argumentOf("go-on", 1)).contains(Text.literal("tasuki resume r:1.a"));
+    assertThat(keyed.argumentOf("pause.how-to-resume", 1))
+        .contains(Text.literal("tasuki resume r:1.a"));
   }
 
   @Test

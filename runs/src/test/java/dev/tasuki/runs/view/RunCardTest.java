@@ -64,7 +64,8 @@ class RunCardTest {
   @Test
   void aFailedRunNamesItsStepsInTheReadersLanguageAndKeepsItsStoredEnglish() {
     Text why = Text.join(": ", PATH + " api", Text.of("run.lost"));
-    Text now = Text.of("now.ended", "aborted", Text.of("left-as.2", why, List.of(PATH)));
+    Text now =
+        Text.of("now.ended", "aborted", Text.of("ending.with-left-changes", why, List.of(PATH)));
     RunView run =
         run(
             RunState.ABORTED,
@@ -100,7 +101,7 @@ class RunCardTest {
         "/premise/guard/0-ill|the premise of the run"
       })
   void aStepThatTheTreeLacksIsCalledAfterItsOwner(String path, String title) {
-    Text held = Text.of("held-at-waits", path, "retry");
+    Text held = Text.of("now.held", path, "retry");
 
     assertThat(
             RunCard.of(run(RunState.HELD, "drain", "Drain n1", "now", held), Locale.ENGLISH).now())
@@ -141,7 +142,7 @@ class RunCardTest {
   @Test
   void aListShowsTheTitleOfAStepAndKeepsItsPathForPrograms() {
     RunView run =
-        run(RunState.HELD, "drain", "Drain n1", "now", Text.of("held-at-waits", "drain", "retry"));
+        run(RunState.HELD, "drain", "Drain n1", "now", Text.of("now.held", "drain", "retry"));
 
     Text now = NowText.forLists(run).oneLine().cut(300);
 

@@ -273,7 +273,13 @@ class RunTextTest {
         List.of(
             step("assert-1", 0, "assert", "assert-1", StepState.DONE, Text.EMPTY),
             step("nothing", 0, "finish", "nothing", StepState.SKIPPED, since),
-            step("choose-1", 0, "choose", "choose-1", StepState.DONE, Text.of("chosen", "a == b")),
+            step(
+                "choose-1",
+                0,
+                "choose",
+                "choose-1",
+                StepState.DONE,
+                Text.of("choice.because", "a == b")),
             step("aws", 1, "block", "Ask AWS", StepState.SKIPPED, since),
             step("fix/assert-2", 0, "assert", "", StepState.HELD, Text.literal("Pods are left.")));
     RunView view = view("", RunState.HELD, List.of(), "", List.of(), List.of(), steps);

@@ -8,6 +8,7 @@ import dev.tasuki.sandbox.process.Await;
 import dev.tasuki.sandbox.process.ChildProcess;
 import dev.tasuki.sandbox.process.Http;
 import dev.tasuki.sandbox.tools.KubernetesPrograms;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,8 +173,7 @@ public final class ControlPlane implements AutoCloseable {
     if (!Await.until(PATIENCE, there)) {
       throw new RunbookException(
           RunbookError.TOOL_MISSING,
-          "%s is not there after %d s; the logs beside \"%s\" say more"
-              .formatted(what, PATIENCE.toSeconds(), components.auditLog()));
+          Text.of("control-plane.late", what, PATIENCE.toSeconds(), components.auditLog()));
     }
   }
 

@@ -10,6 +10,7 @@ import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.sandbox.scenario.OpenSandbox;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
 import dev.tasuki.values.problem.Problems;
@@ -83,7 +84,7 @@ final class OwnRunbooks {
     if (loaded.configuration().isEmpty()) {
       configure(inForce);
       throw new RunbookException(
-          RunbookError.CONFIGURATION_INVALID, "\n" + loaded.text(screen.language()));
+          RunbookError.CONFIGURATION_INVALID, Text.literal("\n" + loaded.text(screen.language())));
     }
     if (wanted.isPresent() && !wanted.equals(inForce)) {
       apply(wanted.get());

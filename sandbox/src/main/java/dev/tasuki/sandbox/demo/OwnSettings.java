@@ -90,9 +90,10 @@ final class OwnSettings {
                     () ->
                         new RunbookException(
                             RunbookError.CONFIGURATION_INVALID,
-                            "\n"
-                                + new Loaded(Optional.empty(), problems.sorted(), text)
-                                    .text(language)));
+                            Text.literal(
+                                "\n"
+                                    + new Loaded(Optional.empty(), problems.sorted(), text)
+                                        .text(language))));
     List<String> ignored =
         all.propertyStream().map(Map.Entry::getKey).filter(key -> !TAKEN.contains(key)).toList();
     all.path("systems").forEach(this::resolvePaths);

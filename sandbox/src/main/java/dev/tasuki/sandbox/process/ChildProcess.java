@@ -3,6 +3,7 @@ package dev.tasuki.sandbox.process;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.time.LoadAwareDeadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -83,10 +84,7 @@ public final class ChildProcess implements AutoCloseable {
       throw new RunbookException(
           RunbookError.TOOL_MISSING,
           Text.of(
-              "process.start",
-              launch.name(),
-              launch.command().getFirst(),
-              String.valueOf(e.getMessage())),
+              "process.start", launch.name(), launch.command().getFirst(), CauseText.message(e)),
           e);
     }
   }

@@ -21,7 +21,7 @@ public final class AskedTriggers {
    * @param starts one for each trigger that fits: where, how far, and with which parameters
    * @param failures why triggers that fit start nothing
    */
-  public record Found(List<SortedMap<String, Object>> starts, List<String> failures) {
+  public record Found(List<SortedMap<String, Object>> starts, List<Text> failures) {
     public Found {
       starts = List.copyOf(starts);
       failures = List.copyOf(failures);
@@ -30,13 +30,13 @@ public final class AskedTriggers {
 
   static Found of(PinnedRunbook runbook, RunbookTestCase test, RunbookTestAlert alert) {
     List<SortedMap<String, Object>> starts = new ArrayList<>();
-    List<String> failures = new ArrayList<>();
+    List<Text> failures = new ArrayList<>();
     for (boolean otherwise : new boolean[] {false, true}) {
       TriggerMatcher.Found found =
           TriggerMatcher.match(
               runbook.definition(), alert.source(), alert.seen(test.begins()), otherwise);
       found.matches().forEach(match -> starts.add(start(match)));
-      failures.addAll(Text.inEnglish(found.failures()));
+      failures.addAll(found.failures());
     }
     return new Found(starts, failures);
   }

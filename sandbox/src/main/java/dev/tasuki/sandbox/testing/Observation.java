@@ -6,6 +6,7 @@ import dev.tasuki.runbook.testing.StepPaths;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.UndoState;
 import dev.tasuki.sandbox.testing.result.CaseLog;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -22,10 +23,10 @@ final class Observation {
     this.paths = StepPaths.of(runbook);
   }
 
-  Observed of(RunbookTestRun.Left left, List<String> more) {
+  Observed of(RunbookTestRun.Left left, List<Text> more) {
     Optional<RunView> view = left.view();
     List<CaseLog.Done> done = left.ledger().done();
-    List<String> failures = new ArrayList<>(left.ledger().failures());
+    List<Text> failures = new ArrayList<>(left.ledger().failures());
     failures.addAll(more);
     return new Observed(
         view,

@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox.testing;
 
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,5 +27,5 @@ public record Observed(
     List<String> failedRollbacks,
     SortedMap<String, Object> outputs,
     Duration took,
-    List<String> failures,
+    List<Text> failures,
     SortedMap<String, SortedMap<String, Object>> inputs) {}

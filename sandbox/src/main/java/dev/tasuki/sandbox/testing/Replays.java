@@ -2,6 +2,8 @@ package dev.tasuki.sandbox.testing;
 
 import com.google.common.base.Throwables;
 import dev.tasuki.runs.signature.Verifier;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.run.RunbookWorkflow;
 import io.temporal.common.WorkflowExecutionHistory;
 import io.temporal.testing.TestWorkflowEnvironment;
@@ -23,16 +25,16 @@ final class Replays implements AutoCloseable {
   }
 
   /** What is wrong; nothing if the replay came to the same. */
-  Optional<String> wrong(WorkflowExecutionHistory history) {
+  Optional<Text> wrong(WorkflowExecutionHistory history) {
     try {
       WorkflowReplayer.replayWorkflowExecution(history, worker);
       return Optional.empty();
     } catch (Exception e) {
       return Optional.of(
-          "the history of \"%s\" does not replay: %s"
-              .formatted(
-                  history.getWorkflowExecution().getWorkflowId(),
-                  Throwables.getRootCause(e).getMessage()));
+          Text.of(
+              "test.replay-failed",
+              history.getWorkflowExecution().getWorkflowId(),
+              CauseText.message(Throwables.getRootCause(e))));
     }
   }
 

@@ -12,6 +12,7 @@ import dev.tasuki.sandbox.testing.result.JunitReport;
 import dev.tasuki.sandbox.testing.result.RunbookTestJson;
 import dev.tasuki.sandbox.testing.result.RunbookTestText;
 import dev.tasuki.values.message.TerminalLanguage;
+import dev.tasuki.values.message.Text;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -163,7 +164,8 @@ public final class RunbookTestApplication {
                     .orElseThrow(
                         () ->
                             new RunbookException(
-                                RunbookError.CONFIGURATION_INVALID, loaded.text().strip())));
+                                RunbookError.CONFIGURATION_INVALID,
+                                Text.literal(loaded.text().strip()))));
   }
 
   private void checkNames(List<RunbookTestFile> files) {
@@ -171,7 +173,7 @@ public final class RunbookTestApplication {
       if (files.stream().allMatch(file -> file.cases(List.of(name)).isEmpty())
           && files.stream().noneMatch(file -> file.test().isEmpty())) {
         throw new RunbookException(
-            RunbookError.USAGE_WRONG, text.messages().text("case.none", name));
+            RunbookError.USAGE_WRONG, Text.literal(text.messages().text("case.none", name)));
       }
     }
   }

@@ -9,6 +9,8 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.testing.result.CaseLog;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.time.LoadAwareDeadline;
 import dev.tasuki.workflows.run.RunInput;
 import dev.tasuki.workflows.run.RunOutcome;
@@ -120,8 +122,7 @@ final class RunbookTestRun {
           .forEach(
               act ->
                   ledger.failure(
-                      "%s at \"%s\" was never asked (line %d)"
-                          .formatted(act.by(), act.at(), act.place().line())));
+                      Text.of("test.never-asked", act.by(), act.at(), act.place().line())));
       return new Left(ledger, view(id), outcome, histories(client));
     }
   }
@@ -159,13 +160,13 @@ final class RunbookTestRun {
     } catch (WorkflowException e) {
       // Failed, refused to start, or stopped since the test has failed: its view says more.
       if (view(id).isEmpty()) {
-        ledger.failure("the run could not begin: " + Throwables.getRootCause(e).getMessage());
+        ledger.failure(Text.of("test.not-begun", CauseText.message(Throwables.getRootCause(e))));
       } else if (ledger.failures().isEmpty() && !view(id).orElseThrow().state().ended()) {
-        ledger.failure("the run broke off: " + Throwables.getRootCause(e).getMessage());
+        ledger.failure(Text.of("test.broke-off", CauseText.message(Throwables.getRootCause(e))));
       }
       return Optional.empty();
     } catch (TimeoutException e) {
-      ledger.failure("the run did not end within %d s".formatted(PATIENCE.toSeconds()));
+      ledger.failure(Text.of("test.timed-out", PATIENCE.toSeconds()));
       stop(run);
       return Optional.empty();
     }
@@ -191,7 +192,7 @@ final class RunbookTestRun {
 
   private static void stop(WorkflowStub run) {
     try {
-      run.terminate("the test has failed");
+      run.terminate(Text.of("test.has-failed").english());
     } catch (WorkflowNotFoundException e) {
       // It has ended by itself.
     }

@@ -5,6 +5,7 @@ import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.sandbox.testing.result.CaseComparison;
 import dev.tasuki.sandbox.testing.result.CaseResult;
 import dev.tasuki.sandbox.testing.result.Finding;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.RunbookWorkflow;
 import io.temporal.common.WorkflowExecutionHistory;
 import java.time.Duration;
@@ -45,12 +46,12 @@ public final class RunbookTestRunner implements AutoCloseable {
     long begin = System.nanoTime();
     PinnedRunbook played = SimulatedGuards.in(runbook, test);
     RunbookTestRun.Left left = run(played, test);
-    List<String> failures = new ArrayList<>();
+    List<Text> failures = new ArrayList<>();
     boolean ended = left.view().filter(view -> view.state().ended()).isPresent();
     if (ended) {
       for (WorkflowExecutionHistory history : left.histories()) {
         replayed++;
-        Optional<String> wrong = replays(test).wrong(history);
+        Optional<Text> wrong = replays(test).wrong(history);
         wrong.ifPresent(failures::add);
       }
     }
@@ -70,7 +71,7 @@ public final class RunbookTestRunner implements AutoCloseable {
         return left;
       }
       if (attempt == MOST_ATTEMPTS) {
-        left.ledger().failure("the test server broke the run %d times".formatted(attempt));
+        left.ledger().failure(Text.of("test.server-broke", attempt));
         return left;
       }
     }

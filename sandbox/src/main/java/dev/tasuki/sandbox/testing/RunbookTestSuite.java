@@ -93,7 +93,7 @@ public final class RunbookTestSuite {
     }
     Path beside = file.resolveSibling(name.replaceFirst("\\.ya?ml$", "") + TEST);
     if (!Files.exists(beside)) {
-      throw unreadable(Text.of("no-tests-they", file, beside));
+      throw unreadable(Text.of("test.no-tests", file, beside));
     }
     return beside;
   }
@@ -112,7 +112,7 @@ public final class RunbookTestSuite {
     return Library.shippedTests().stream()
         .filter(source -> source.file().endsWith(":" + id + TEST))
         .findFirst()
-        .orElseThrow(() -> unreadable(Text.of("there-no-file", id)));
+        .orElseThrow(() -> unreadable(Text.of("test.nothing-to-test", id)));
   }
 
   private static RunbookException unreadable(Text message) {

@@ -18,6 +18,7 @@ import dev.tasuki.runs.view.RunView.Form;
 import dev.tasuki.runs.view.RunView.Held;
 import dev.tasuki.runs.view.RunView.Question;
 import dev.tasuki.sandbox.testing.result.CaseLog;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import dev.tasuki.workflows.run.RunOperations;
 import java.time.Instant;
@@ -65,7 +66,7 @@ final class SimulatedAnswers {
             run,
             paused,
             person(act),
-            "the test says so",
+            Text.of("test.default-reason").english(),
             click(),
             Instant.EPOCH.plusSeconds(clicks));
     spokenTo
@@ -80,7 +81,7 @@ final class SimulatedAnswers {
       case Deed.Choose choose when aborts(choose) -> abort(view, act, choose);
       case Deed.Deny deny -> decide(view, question, act, Verdict.DENY, deny.reason());
       case Deed.Fill _, Deed.Choose _, Deed.Pause _, Deed.Silence _ ->
-          unfit(act, "asks for an approval");
+          unfit(act, Text.of("test.expects-approval"));
     };
   }
 
@@ -108,7 +109,7 @@ final class SimulatedAnswers {
       return abort(view, act, choose);
     }
     if (!(act.deed() instanceof Deed.Fill fill)) {
-      return unfit(act, "asks for a form to be filled");
+      return unfit(act, Text.of("test.expects-form"));
     }
     AnswerRecord answer =
         new AnswerRecord(
@@ -151,7 +152,7 @@ final class SimulatedAnswers {
 
   Answer command(RunView view, Held held, PersonAct act) {
     if (!(act.deed() instanceof Deed.Choose choose)) {
-      return unfit(act, "is held, and offers: " + String.join(", ", held.ways()));
+      return unfit(act, Text.of("test.expects-order", String.join(", ", held.ways())));
     }
     WayOn way =
         Arrays.stream(WayOn.values())
@@ -180,12 +181,10 @@ final class SimulatedAnswers {
     return spokenTo.say(view.id(), RunOperations.COMMAND, command);
   }
 
-  private Answer unfit(PersonAct act, String what) {
-    ledger.failure(
-        "at \"%s\" the run %s; %s does something else there (line %d)"
-            .formatted(act.at(), what, act.by(), act.place().line()));
+  private Answer unfit(PersonAct act, Text what) {
+    ledger.failure(Text.of("test.other-response", act.at(), what, act.by(), act.place().line()));
     stop.run();
-    return new Answer(false, "");
+    return new Answer(false, Text.EMPTY);
   }
 
   private Person person(PersonAct act) {

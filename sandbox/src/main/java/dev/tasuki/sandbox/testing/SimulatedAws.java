@@ -15,6 +15,7 @@ import dev.tasuki.runbook.testing.Reply;
 import dev.tasuki.runbook.testing.RequestPaths;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.Explained;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +25,19 @@ import java.util.SortedMap;
 /** Runs a {@link ComposedRead} on a case's answers, so that the case tests its judging too. */
 record SimulatedAws(Script script, String step, Instant now) implements AwsReads {
   /** The case has no answer that a worker could get, so it fails. */
-  static final class Unanswered extends RuntimeException {
+  static final class Unanswered extends RuntimeException implements Explained {
     private static final long serialVersionUID = 1L;
 
-    Unanswered(String message) {
-      super(message);
+    private final transient Text text;
+
+    Unanswered(Text text) {
+      super(text.english());
+      this.text = text;
+    }
+
+    @Override
+    public Text text() {
+      return text;
     }
   }
 
@@ -73,15 +82,16 @@ record SimulatedAws(Script script, String step, Instant now) implements AwsReads
             .orElseThrow(
                 () ->
                     new Unanswered(
-                        "the test has no answer for \"%s\" (%s), which was called with %s"
-                            .formatted(paths.getFirst(), facts.action(), Json.write(input))));
+                        Text.of(
+                            "test.answer-missing",
+                            paths.getFirst(),
+                            facts.action(),
+                            Json.write(input))));
     return switch (reply) {
       case Reply.Says says -> asOfAWorker(paths.getFirst(), facts, input, says);
       case Reply.Fails fails -> throw new RunbookException(fails.code(), fails.message());
       case Reply.Crashes _, Reply.Holds _ ->
-          throw new Unanswered(
-              "\"%s\" is one request of a step; give this answer to the step \"%s\""
-                  .formatted(paths.getFirst(), step));
+          throw new Unanswered(Text.of("test.answer-for-request", paths.getFirst(), step));
     };
   }
 
@@ -92,7 +102,7 @@ record SimulatedAws(Script script, String step, Instant now) implements AwsReads
             .answer();
     ScriptedAnswer answer = ScriptedAnswer.of(path, facts, input, Json.tree(whole));
     if (!answer.refusals().isEmpty()) {
-      throw new Unanswered(Text.join("; ", answer.refusals()).english());
+      throw new Unanswered(Text.join("; ", answer.refusals()));
     }
     return answer.output();
   }

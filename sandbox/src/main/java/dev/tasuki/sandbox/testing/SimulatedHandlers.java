@@ -32,6 +32,7 @@ import dev.tasuki.runbook.testing.StepPaths;
 import dev.tasuki.sandbox.testing.result.CaseLog;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.run.TaskQueues;
@@ -128,12 +129,12 @@ final class SimulatedHandlers implements DynamicActivity {
 
   private Object action(String name, ActionCall call) {
     ActionFacts facts = runbook.facts(ActivityNames.actionOf(name), call.input());
-    List<String> refused = INPUTS.complaints(facts.name(), call.input());
+    List<Text> refused = INPUTS.complaints(facts.name(), call.input());
     if (!refused.isEmpty()) {
       throw failure(
           facts,
           RunbookError.INPUT_INVALID,
-          "%s cannot be called: %s".formatted(facts.name(), String.join("; ", refused)));
+          Text.of("test.cannot-be-called", facts.name(), Text.sentences(refused)));
     }
     if (ActivityNames.isLook(name)) {
       return new Look(new TreeMap<>(), List.of(), Fidelity.NONE);
@@ -183,7 +184,7 @@ final class SimulatedHandlers implements DynamicActivity {
         throw failure(
             facts,
             RunbookError.OUTCOME_UNKNOWN,
-            "the worker died " + (crash.after() ? "after" : "before") + " the effect");
+            Text.of(crash.after() ? "test.crashed-after" : "test.crashed-before"));
       }
     };
   }
@@ -219,15 +220,15 @@ final class SimulatedHandlers implements DynamicActivity {
     }
     ScriptedAnswer answer = ScriptedAnswer.of(path, contract, call.input(), output);
     if (!answer.refusals().isEmpty()) {
-      answer.refusals().forEach(refusal -> ledger.failure(refusal.english()));
+      answer.refusals().forEach(refusal -> ledger.failure(refusal));
       stop.run();
-      throw failure(facts, RunbookError.TARGET_INVALID, "the test has no answer for it");
+      throw failure(facts, RunbookError.TARGET_INVALID, Text.of("test.unanswered"));
     }
     answer
         .failure()
         .ifPresent(
             why -> {
-              throw failure(facts, RunbookError.TARGET_INVALID, why.english());
+              throw failure(facts, RunbookError.TARGET_INVALID, why);
             });
     return answer.output();
   }
@@ -241,7 +242,7 @@ final class SimulatedHandlers implements DynamicActivity {
       return ActionAnswer.kept(
           call.keeping().get().reduce(whole.output(), facts.output()), whole.changed());
     } catch (RunbookException e) {
-      return ActionAnswer.flawed(String.valueOf(e.getMessage()), whole.changed());
+      return ActionAnswer.flawed(CauseText.message(e), whole.changed());
     }
   }
 
@@ -257,12 +258,11 @@ final class SimulatedHandlers implements DynamicActivity {
       return ComposedRead.of(facts.name())
           .map(one -> new Reply.Says(aws.output(one, call.input())));
     } catch (RunbookException e) {
-      return Optional.of(new Reply.Fails(e.error(), e.text().english()));
+      return Optional.of(new Reply.Fails(e.error(), e.text()));
     } catch (SimulatedAws.Unanswered e) {
-      ledger.failure(String.valueOf(e.getMessage()));
+      ledger.failure(CauseText.message(e));
       stop.run();
-      return Optional.of(
-          new Reply.Fails(RunbookError.TARGET_INVALID, "the test has no answer for it"));
+      return Optional.of(new Reply.Fails(RunbookError.TARGET_INVALID, Text.of("test.unanswered")));
     }
   }
 
@@ -272,11 +272,9 @@ final class SimulatedHandlers implements DynamicActivity {
         !AnswerCompletion.needsNothing(facts.output())
             && paths.find(path).map(read::reads).orElse(!facts.risk().changes());
     if (needed) {
-      ledger.failure(
-          "the test has no answer for \"%s\" (%s), which was called with %s"
-              .formatted(path, facts.name(), Json.write(call.input())));
+      ledger.failure(Text.of("test.answer-missing", path, facts.name(), Json.write(call.input())));
       stop.run();
-      return new Reply.Fails(RunbookError.TARGET_INVALID, "the test has no answer for it");
+      return new Reply.Fails(RunbookError.TARGET_INVALID, Text.of("test.unanswered"));
     }
     return new Reply.Says(new TreeMap<>());
   }
@@ -284,37 +282,38 @@ final class SimulatedHandlers implements DynamicActivity {
   private ProbeAnswer probe(String path, ActionCall call, ActionFacts facts) {
     Reply.Crashes lost = crashed.get(path);
     if (lost == null) {
-      return new ProbeAnswer.CannotTell("the test says that the outcome is unknown");
+      return new ProbeAnswer.CannotTell(Text.of("test.outcome-unknown"));
     }
     if (!lost.after()) {
-      return new ProbeAnswer.DidNotHappen("the test has the worker die before the effect");
+      return new ProbeAnswer.DidNotHappen(Text.of("test.probe-did-not-happen"));
     }
     crashed.remove(path);
     return switch (lost.then().orElse(new Reply.Says(new TreeMap<>()))) {
       case Reply.Says says -> new ProbeAnswer.Happened(answer(path, call, facts, says));
       case Reply.Fails fails -> throw failure(facts, fails.code(), fails.message());
       case Reply.Holds _, Reply.Crashes _ ->
-          new ProbeAnswer.CannotTell("the test says that the probe cannot tell");
+          new ProbeAnswer.CannotTell(Text.of("test.probe-cannot-tell"));
     };
   }
 
   /** As {@code FailureMapper} makes them: Temporal itself repeats only reads that may pass. */
-  private static ApplicationFailure failure(ActionFacts facts, RunbookError code, String message) {
+  private static ApplicationFailure failure(ActionFacts facts, RunbookError code, Text message) {
     boolean again =
         !facts.risk().changes()
             && (code.category().passing() || code == RunbookError.OUTCOME_UNKNOWN);
     ApplicationFailure failure =
         again
-            ? ApplicationFailure.newFailure(message, code.id())
-            : ApplicationFailure.newNonRetryableFailure(message, code.id(), refusal(code, message));
+            ? ApplicationFailure.newFailure(message.english(), code.id())
+            : ApplicationFailure.newNonRetryableFailure(
+                message.english(), code.id(), refusal(code, message));
     failure.setStackTrace(new StackTraceElement[0]);
     return failure;
   }
 
   /** A test that has an action fail has it refused: nothing was changed. */
-  private static FailureDetails refusal(RunbookError code, String message) {
+  private static FailureDetails refusal(RunbookError code, Text message) {
     return new FailureDetails(
-            code.id(), Text.unkeyed(message), Optional.empty(), Optional.empty(), Optional.empty())
+            code.id(), message, Optional.empty(), Optional.empty(), Optional.empty())
         .after(List.of(), new TreeMap<>(), code.category().definite());
   }
 

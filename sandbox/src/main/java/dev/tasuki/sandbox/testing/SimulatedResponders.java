@@ -8,6 +8,8 @@ import dev.tasuki.runs.view.RunView.Form;
 import dev.tasuki.runs.view.RunView.Held;
 import dev.tasuki.runs.view.RunView.Question;
 import dev.tasuki.sandbox.testing.result.CaseLog;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import io.grpc.Status;
 import io.temporal.client.WorkflowUpdateException;
 import io.temporal.failure.ApplicationFailure;
@@ -70,7 +72,7 @@ final class SimulatedResponders {
         ledger.asked(path);
         needed(
             new Asked(path, question.approvals().size()),
-            "the gate at \"%s\" asks: %s".formatted(path, question.ask()),
+            Text.of("test.at-gate", path, question.ask()),
             act -> answers.decide(view, question, act));
       }
     }
@@ -80,7 +82,7 @@ final class SimulatedResponders {
         ledger.asked(path);
         needed(
             new Asked(path, 1),
-            "the form at \"%s\" asks: %s".formatted(path, form.text()),
+            Text.of("test.at-form", path, form.text()),
             act -> answers.answer(view, form, act));
       }
     }
@@ -89,7 +91,7 @@ final class SimulatedResponders {
         String path = runs.of(view.id(), held.path());
         needed(
             new Asked(path, 1),
-            "the run is held at \"%s\": %s".formatted(path, held.why()),
+            Text.of("test.at-hold", path, held.whyText()),
             act -> answers.command(view, held, act));
       }
     }
@@ -106,11 +108,11 @@ final class SimulatedResponders {
     Answer by(PersonAct act);
   }
 
-  private synchronized void needed(Asked asked, String what, Doing doing) {
+  private synchronized void needed(Asked asked, Text what, Doing doing) {
     Optional<PersonAct> act =
         left.stream().filter(one -> one.at().equals(asked.path())).findFirst();
     if (act.isEmpty()) {
-      ledger.failure(what + " (no responder in the test answers it)");
+      ledger.failure(Text.of("test.no-responder", what));
       clock.stop();
       begin(this::breakOff);
       return;
@@ -192,7 +194,7 @@ final class SimulatedResponders {
     return more;
   }
 
-  private void speak(PersonAct act, String what, Doing doing) {
+  private void speak(PersonAct act, Text what, Doing doing) {
     if (!clock.pass(act.after())) {
       tooLate(act);
       return;
@@ -204,7 +206,7 @@ final class SimulatedResponders {
         doing.by(act);
       }
     } catch (WorkflowUpdateException e) {
-      ledger.failure("%s, but %s was refused: %s".formatted(what, act.by(), reason(e)));
+      ledger.failure(Text.of("test.response-refused", what, act.by(), reason(e)));
       stop.run();
     } catch (RunsOfCase.StandsStill e) {
       ledger.standsStill();
@@ -214,7 +216,7 @@ final class SimulatedResponders {
         tooLate(act);
         return;
       }
-      ledger.failure("%s, and %s was not heard: %s".formatted(what, act.by(), reason(e)));
+      ledger.failure(Text.of("test.response-not-heard", what, act.by(), reason(e)));
       stop.run();
     } finally {
       clock.goOn();
@@ -229,20 +231,24 @@ final class SimulatedResponders {
   /** Worth a word only where nothing else says why. */
   private void tooLate(PersonAct act) {
     if (ledger.failures().isEmpty()) {
-      ledger.failure(
-          "%s came too late to \"%s\": the run had ended (line %d)"
-              .formatted(act.by(), act.at(), act.place().line()));
+      ledger.failure(Text.of("test.response-too-late", act.by(), act.at(), act.place().line()));
     }
   }
 
-  private static String reason(Throwable thrown) {
+  private static Text reason(Throwable thrown) {
     Throwable cause = thrown;
     while (cause.getCause() != null) {
       cause = cause.getCause();
     }
-    return cause instanceof ApplicationFailure failure
-        ? failure.getOriginalMessage()
-        : String.valueOf(cause.getMessage());
+    if (!(cause instanceof ApplicationFailure failure)) {
+      return CauseText.message(cause);
+    }
+    return failure.getDetails().getSize() == 0
+        ? Text.literal(failure.getOriginalMessage())
+        : Text.join(
+            ": ",
+            failure.getOriginalMessage().split(":", 2)[0],
+            failure.getDetails().get(Text.class));
   }
 
   /** Those who were never asked. */

@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -72,7 +73,7 @@ final class CacheFolder {
       }
       return ready;
     } catch (IOException e) {
-      throw Missing.because(Text.of("tools.write", folder, String.valueOf(e.getMessage())), e);
+      throw Missing.because(Text.of("tools.write", folder, CauseText.message(e)), e);
     } finally {
       IN_THIS_JVM.unlock();
     }

@@ -25,7 +25,7 @@ final class Command {
    *     of its output when it fails
    */
   static String run(
-      List<String> command, Map<String, String> environment, String purpose, Consumer<String> lines)
+      List<String> command, Map<String, String> environment, Text purpose, Consumer<String> lines)
       throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(ChildProcess.guarded("tools", command)).redirectErrorStream(true);
@@ -42,14 +42,13 @@ final class Command {
                 end.delete(0, Math.max(0, end.length() - END));
               });
       if (process.waitFor() != 0) {
-        throw Missing.because(
-            Text.of("tools.failed", Text.unkeyed(purpose), command.getFirst(), end));
+        throw Missing.because(Text.of("tools.failed", purpose, command.getFirst(), end));
       }
       return end.toString();
     } catch (InterruptedException e) {
       process.destroyForcibly();
       Thread.currentThread().interrupt();
-      throw Missing.because(Text.of("tools.interrupted", Text.unkeyed(purpose)), e);
+      throw Missing.because(Text.of("tools.interrupted", purpose), e);
     } finally {
       process.destroyForcibly();
     }

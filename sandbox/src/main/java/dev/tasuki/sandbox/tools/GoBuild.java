@@ -92,7 +92,7 @@ final class GoBuild {
     command.addAll(program.tellVersion());
     try {
       Matcher version =
-          VERSION.matcher(Command.run(command, Map.of(), "ask for the version", _ -> {}));
+          VERSION.matcher(Command.run(command, Map.of(), Text.of("try.version"), _ -> {}));
       return version.find() ? version.group() : "";
     } catch (IOException | RunbookException unusable) {
       return "";
@@ -140,7 +140,7 @@ final class GoBuild {
       Command.run(
           List.of(sources.resolve("build").toString(), ready.toString(), part),
           environment,
-          "build \"" + part + "\" of " + tool.title(),
+          Text.of("try.build", part, tool.title()),
           _ -> {});
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - began);
       progress.accept(messages.text("part.built", part, seconds));
@@ -150,9 +150,9 @@ final class GoBuild {
   private void requireGo() throws IOException {
     Path go =
         SearchPath.find(environment.getOrDefault("PATH", ""), "go")
-            .orElseThrow(() -> Missing.because(Text.of("tools.no-go", Text.unkeyed(tool.title()))));
+            .orElseThrow(() -> Missing.because(Text.of("tools.no-go", tool.title())));
     String said =
-        Command.run(List.of(go.toString(), "version"), Map.of(), "ask for Go's version", _ -> {});
+        Command.run(List.of(go.toString(), "version"), Map.of(), Text.of("try.go"), _ -> {});
     Matcher version = GO_VERSION.matcher(said);
     if (!version.find() || Integer.parseInt(version.group(1)) < OLDEST_GO_MINOR) {
       throw Missing.because(Text.of("tools.old-go", go, said.strip()));

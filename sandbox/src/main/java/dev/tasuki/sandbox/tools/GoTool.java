@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.tools;
 
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /**
@@ -9,11 +10,11 @@ import java.util.List;
  * @param title for users, within a sentence
  * @param parts in the order of the time that they take
  */
-record GoTool(String folder, String title, List<String> parts, List<GoProgram> programs) {
+record GoTool(String folder, Text title, List<String> parts, List<GoProgram> programs) {
   static final GoTool KUBERNETES =
       new GoTool(
           "kubernetes",
-          "a Kubernetes control plane",
+          Text.of("tools.control-plane"),
           List.of("etcd", "kwok", "control-plane"),
           List.of(
               new GoProgram("etcd", "etcd", "go.etcd.io/etcd/server/v3"),
@@ -30,14 +31,14 @@ record GoTool(String folder, String title, List<String> parts, List<GoProgram> p
   static final GoTool HELM =
       new GoTool(
           "helm",
-          "Helm",
+          Text.literal("Helm"),
           List.of("helm"),
           List.of(new GoProgram("helm", "helm", "helm.sh/helm/v4", List.of("version", "--short"))));
 
   static final GoTool KUBE_STATE_METRICS =
       new GoTool(
           "kube-state-metrics",
-          "kube-state-metrics",
+          Text.literal("kube-state-metrics"),
           List.of("exporter"),
           List.of(
               new GoProgram(

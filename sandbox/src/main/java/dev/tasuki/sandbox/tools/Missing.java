@@ -10,10 +10,10 @@ final class Missing {
   private Missing() {}
 
   static RunbookException because(Text what) {
-    return new RunbookException(RunbookError.TOOL_MISSING, Text.of("tools", what));
+    return new RunbookException(RunbookError.TOOL_MISSING, Text.of("tools.missing", what));
   }
 
   static RunbookException because(Text what, Throwable cause) {
-    return new RunbookException(RunbookError.TOOL_MISSING, Text.of("tools", what), cause);
+    return new RunbookException(RunbookError.TOOL_MISSING, Text.of("tools.missing", what), cause);
   }
 }

@@ -97,7 +97,7 @@ public final class ToolsCache {
                 Command.run(
                     List.of(build.toString(), ready.toString()),
                     environment,
-                    "build the Temporal server",
+                    Text.of("try.temporal-server"),
                     progress))
         .resolve("server");
   }
@@ -122,7 +122,7 @@ public final class ToolsCache {
               Command.run(
                   List.of(build.toString(), ready.toString(), temporal.toString()),
                   environment,
-                  "build a Temporal server for PostgreSQL",
+                  Text.of("try.temporal"),
                   _ -> {});
             })
         .resolve("temporal");
@@ -241,7 +241,7 @@ public final class ToolsCache {
     Command.run(
         List.of("sh", "-c", UNPACK, "sh", ready.toString(), name),
         Map.of(),
-        "fetch the Debian package " + name + " (as root, apt-get update may help)",
+        Text.of("try.debian", name),
         _ -> {});
   }
 
@@ -261,7 +261,7 @@ public final class ToolsCache {
           Command.run(
               List.of(build.toString(), ready.toString(), commit),
               Map.of("JAVA_HOME", System.getProperty("java.home")),
-              "build the released version",
+              Text.of("try.released"),
               _ -> {});
         });
   }
@@ -287,7 +287,7 @@ public final class ToolsCache {
    * @throws RunbookException with {@link RunbookError#TOOL_MISSING} and what to do
    */
   public Path fetchNodes() {
-    return fetchedByScript("nodes", "the programs of real nodes");
+    return fetchedByScript("nodes", "kubelet, containerd");
   }
 
   /** A Python with the official MCP client, for tests; ruff lies beside it. */
@@ -325,7 +325,7 @@ public final class ToolsCache {
             Command.run(
                 List.of(build.toString(), ready.toString(), name),
                 environment,
-                "build " + name,
+                Text.of("try.build-program", name),
                 _ -> {}));
   }
 
@@ -338,7 +338,7 @@ public final class ToolsCache {
             Command.run(
                 List.of(fetch.toString(), ready.toString()),
                 environment,
-                "fetch " + title + " (as root, apt-get update may help)",
+                Text.of("try.fetch", title),
                 progress));
   }
 
@@ -350,7 +350,7 @@ public final class ToolsCache {
     Command.run(
         List.of(python.toString(), "-m", "venv", "--clear", ready.toString()),
         Map.of(),
-        "make a virtual environment",
+        Text.of("try.venv"),
         _ -> {});
     Command.run(
         List.of(
@@ -366,7 +366,7 @@ public final class ToolsCache {
             "-r",
             pinned.toString()),
         Map.of(),
-        "install the pinned packages",
+        Text.of("try.packages"),
         this::collecting);
   }
 

@@ -13,6 +13,7 @@ import dev.tasuki.protocol.incident.IncidentAccess;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.slack.dialog.IncidentService;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +94,7 @@ public final class RecordingIncidents implements IncidentService, IncidentAccess
   public Answer order(Person person, String incident, IncidentCommand command, String clickId) {
     beforeOrder.run();
     told.add(command);
-    return new Answer(true, "Recorded " + told.size() + ".");
+    return new Answer(true, Text.literal("Recorded " + told.size() + "."));
   }
 
   @Override

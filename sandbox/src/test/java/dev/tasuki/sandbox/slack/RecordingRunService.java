@@ -89,7 +89,7 @@ final class RecordingRunService implements RunService {
                 "disruptive",
                 Optional.empty(),
                 "none",
-                Text.of("none.2"),
+                Text.of("value.none"),
                 List.of(),
                 List.of(),
                 false)),
@@ -106,10 +106,10 @@ final class RecordingRunService implements RunService {
           RunbookError.NOT_APPROVER, "\"" + person.name() + "\" is in none of @sre-oncall");
     }
     if (counted.stream().anyMatch(d -> d.clickId().equals(request.clickId()))) {
-      return new Answer(false, "Approved by alice.");
+      return new Answer(false, Text.literal("Approved by alice."));
     }
     counted.add(request);
-    return new Answer(true, "Approved by alice.");
+    return new Answer(true, Text.literal("Approved by alice."));
   }
 
   @Override
@@ -220,11 +220,12 @@ final class RecordingRunService implements RunService {
         List.of(),
         request.until(),
         List.of(),
+        List.of(),
         List.of());
   }
 
   private Answer noted(Record order) {
     orders.add(order);
-    return new Answer(true, "Noted " + orders.size());
+    return new Answer(true, Text.literal("Noted " + orders.size()));
   }
 }

@@ -15,6 +15,7 @@ import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.status.StatusService;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -78,7 +79,8 @@ final class RecordingStatus implements StatusService {
             "",
             Optional.of(AT),
             0,
-            0));
+            0,
+            Text.EMPTY));
   }
 
   @Override
@@ -106,7 +108,7 @@ final class RecordingStatus implements StatusService {
                     2,
                     AT,
                     AT,
-                    ""));
+                    Text.EMPTY));
   }
 
   @Override
@@ -134,6 +136,6 @@ final class RecordingStatus implements StatusService {
       throw new RunbookException(RunbookError.NOT_ALLOWED, person.name() + " may not execute");
     }
     orders.add(order);
-    return new Answer(true, "Noted " + orders.size());
+    return new Answer(true, Text.literal("Noted " + orders.size()));
   }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.sandbox.tools;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.tasuki.values.message.Text;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,9 @@ class AwsModelsIT {
       command.addAll(List.of("--only", "autoscaling", "cloudwatch", "eks", "iam", "rds", "s3"));
     }
 
-    assertThatCode(() -> Command.run(command, Map.of(), "confirm the models of AWS", _ -> {}))
+    assertThatCode(
+            () ->
+                Command.run(command, Map.of(), Text.literal("confirm the models of AWS"), _ -> {}))
         .as(
             "mvn -pl sandbox -am test -Dtest=AwsModelsIT -Dsurefire.failIfNoSpecifiedTests=false"
                 + " -Dtasuki.write-models=true writes them anew")

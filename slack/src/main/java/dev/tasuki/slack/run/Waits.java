@@ -8,6 +8,7 @@ import dev.tasuki.runs.view.Reminders;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.slack.blockkit.SlackMessage;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 
 /** Which messages are due about what a run waits for, and who is woken. */
@@ -65,10 +66,12 @@ public final class Waits {
                       announcement.run(),
                       announcement.run().firstRunId() + ":" + wait.key(),
                       behind,
-                      DrillMark.on(
-                          messages.text("wait.page", view.title(), view.target().name(), view.id()),
-                          announcement.occasion(),
-                          messages.language())));
+                      Text.literal(
+                          DrillMark.on(
+                              messages.text(
+                                  "wait.page", view.title(), view.target().name(), view.id()),
+                              announcement.occasion(),
+                              messages.language()))));
       return messages.text(paged.complete() ? "wait.escalated" : "wait.escalated.unpaged", called);
     } catch (RunbookException e) {
       return messages.text("wait.escalated.unpaged", called);

@@ -11,7 +11,6 @@ import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.alert.source.AlertSources;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +72,7 @@ record AlertCoverage(AlertSources sources, Locale language) {
               runbook, runbook.triggers().get(failed.trigger() - 1), tried.alert());
       missing.addAll(labels);
       if (labels.isEmpty()) {
-        advice.add(failed.runbook() + ": " + Sentences.in(failed.reasons().getFirst(), language));
+        advice.add(failed.runbook() + ": " + failed.reasons().getFirst().in(language));
       }
       for (String label : labels) {
         String how =

@@ -14,6 +14,8 @@ import dev.tasuki.starter.alert.source.AlertSource;
 import dev.tasuki.starter.alert.source.AlertSources;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.text.BodyLimit;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -92,18 +94,14 @@ public final class AlertEndpoint {
     AlertOutcomes outcomes = outcomesOf.apply(name);
     Optional<String> key = source.authenticate(post).or(() -> signed).map(id -> name + " " + id);
     if (key.map(taken::getIfPresent).isPresent()) {
-      outcomes.unnamed("replayed", 1, "");
+      outcomes.unnamed("replayed", 1, Text.EMPTY);
       return outcomes.answer();
     }
     AlertBatch batch = source.read(post);
     source.acknowledge(post);
     batch.unreadable().forEach(why -> outcomes.unread(AlertCounts.UNREADABLE, 1, why));
     if (batch.leftOut() > 0) {
-      outcomes.unread(
-          "left-out",
-          batch.leftOut(),
-          "%d alerts were left out by the sender, or were beyond 10,000 in one post; send smaller groups"
-              .formatted(batch.leftOut()));
+      outcomes.unread("left-out", batch.leftOut(), Text.of("alerts.left-out", batch.leftOut()));
     }
     alerts.take(
         post.integration(),
@@ -129,7 +127,7 @@ public final class AlertEndpoint {
           "/alerts/" + integration,
           e);
     }
-    outcomesOf.apply(integration).unnamed(outcome, 1, String.valueOf(e.getMessage()));
+    outcomesOf.apply(integration).unnamed(outcome, 1, CauseText.message(e));
     return e;
   }
 }

@@ -7,6 +7,7 @@ import dev.tasuki.runs.breaker.Breaker;
 import dev.tasuki.starter.alert.source.Alert;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.run.Memories;
+import dev.tasuki.values.message.Text;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,8 +55,8 @@ final class AlertOutcomes {
       LOG.info("alert of {} {} run {}", integration, state, id);
       wanted.limited().ifPresent(why -> refused(wanted.runbook(), why));
     }
-    note(wanted.alert(), state, wanted.runbook(), wanted.start().target().name(), id, "");
-    runs.add(new AlertAnswer.Run(id, state, wanted.ignored()));
+    note(wanted.alert(), state, wanted.runbook(), wanted.start().target().name(), id, Text.EMPTY);
+    runs.add(new AlertAnswer.Run(id, state, Text.inEnglish(wanted.ignored())));
   }
 
   void heldBack(WantedRun wanted, Breaker breaker) {
@@ -73,20 +74,20 @@ final class AlertOutcomes {
         breaker.runbook(),
         breaker.target(),
         "",
-        wanted.command());
+        Text.literal(wanted.command()));
     heldBack.add(
         new AlertAnswer.HeldBack(
             breaker.runbook(),
             breaker.target(),
             breaker.error().id(),
-            breaker.inWords(),
+            breaker.inWords().english(),
             breaker.until(),
             wanted.command()));
   }
 
   void unstarted(UnstartedAlert one) {
     refused(one.runbook(), one.why());
-    note(one.alert(), one.outcome(), one.runbook(), one.target(), "", one.answer().message());
+    note(one.alert(), one.outcome(), one.runbook(), one.target(), "", one.message());
     notStarted.add(one.answer());
     List<String> kind = one.kind(integration);
     if (told.size() < MOST_NOTICES && told.add(kind)) {
@@ -95,7 +96,7 @@ final class AlertOutcomes {
   }
 
   void noRun(Alert alert, String outcome) {
-    note(alert, outcome, "", "", "", "");
+    note(alert, outcome, "", "", "", Text.EMPTY);
   }
 
   void resolved(Alert alert) {
@@ -104,13 +105,14 @@ final class AlertOutcomes {
   }
 
   /** Alerts that were not read. */
-  void unread(String outcome, int number, String why) {
+  void unread(String outcome, int number, Text why) {
     unnamed(outcome, number, why);
-    notStarted.add(new AlertAnswer.NotStarted("", "", RunbookError.USAGE_WRONG.id(), why));
+    notStarted.add(
+        new AlertAnswer.NotStarted("", "", RunbookError.USAGE_WRONG.id(), why.english()));
   }
 
   /** For whole posts and unread alerts. */
-  void unnamed(String outcome, int number, String why) {
+  void unnamed(String outcome, int number, Text why) {
     counts.count(integration, outcome, number);
     recent.add(new AlertEntry.Case(integration, "", "", outcome, "", "", ""), number, why);
   }
@@ -120,7 +122,7 @@ final class AlertOutcomes {
   }
 
   private void note(
-      Alert alert, String outcome, String runbook, String target, String run, String why) {
+      Alert alert, String outcome, String runbook, String target, String run, Text why) {
     counts.count(integration, outcome, 1);
     recent.add(
         new AlertEntry.Case(

@@ -1,6 +1,8 @@
 package dev.tasuki.starter.alert;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import dev.tasuki.configuration.TasukiConfiguration.Integration;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.record.Mode;
@@ -13,6 +15,7 @@ import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.library.StartableRunbook;
 import dev.tasuki.starter.library.StartableRunbook.TriggerMatch;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,9 +39,9 @@ record AlertSimulation(
       String target,
       String mode,
       SortedMap<String, Object> parameters,
-      List<String> reasons,
+      @JsonSerialize(contentUsing = ToStringSerializer.class) List<Text> reasons,
       @JsonIgnore String part) {
-    TriggerResult(String runbook, int trigger, String outcome, String why) {
+    TriggerResult(String runbook, int trigger, String outcome, Text why) {
       this(runbook, trigger, outcome, "", "", new TreeMap<>(), List.of(why), "");
     }
 
@@ -66,10 +69,7 @@ record AlertSimulation(
           TriggerResult shown =
               result.starts() && (taken || twice)
                   ? new TriggerResult(
-                      result.runbook(),
-                      result.trigger(),
-                      "not-needed",
-                      "another trigger takes this alert")
+                      result.runbook(), result.trigger(), "not-needed", Text.of("trial.taken"))
                   : result;
           // The parts of an alert get the same answer from most triggers.
           if (!results.contains(shown) && !results.contains(result)) {
@@ -104,7 +104,7 @@ record AlertSimulation(
           if (fits.isEmpty()) {
             results.add(
                 new TriggerResult(
-                    id, number, "no-match", "this condition is false: " + trigger.when().text()));
+                    id, number, "no-match", Text.of("trial.false", trigger.when().text())));
           }
           for (TriggerMatcher.Match one : fits) {
             results.add(
@@ -116,7 +116,7 @@ record AlertSimulation(
           }
         } catch (RunbookException e) {
           String outcome = Expressions.lacksKey(e) ? "no-match" : "trigger-failed";
-          results.add(new TriggerResult(id, number, outcome, String.valueOf(e.getMessage())));
+          results.add(new TriggerResult(id, number, outcome, CauseText.message(e)));
         }
       }
     }
@@ -142,19 +142,16 @@ record AlertSimulation(
     WantedRuns.Found found = wantedRuns.of(integration, alert, runbook, match);
     if (found.wanted().isEmpty() && found.unstarted().isEmpty()) {
       return new TriggerResult(
-          id, number, "no-match", Text.of("settings.other-triggers", match.target()).english());
+          id, number, "no-match", Text.of("settings.other-triggers", match.target()));
     }
     if (found.wanted().isEmpty()) {
       UnstartedAlert why = found.unstarted().getFirst();
-      return new TriggerResult(id, number, why.outcome(), why.answer().message());
+      return new TriggerResult(id, number, why.outcome(), why.message());
     }
     WantedRun run = found.wanted().getFirst();
-    List<String> reasons = new ArrayList<>(run.ignored());
+    List<Text> reasons = new ArrayList<>(run.ignored());
     if (match.start() == TriggerStart.EXECUTE && run.start().mode() != Mode.EXECUTE) {
-      reasons.add(
-          run.limited()
-              .map(RunbookException::getMessage)
-              .orElse("the trigger says execute, and the integration starts at most diagnose"));
+      reasons.add(run.limited().map(RunbookException::text).orElse(Text.of("trial.limited")));
     }
     return new TriggerResult(
         id,

@@ -17,8 +17,9 @@ import dev.tasuki.starter.library.LibraryRunbooks;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.TerminalLanguage;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ public final class AlertSimulationApplication {
                 arguments[3],
                 new Integration("", arguments[2], List.of(), List.of(), "", AlertSettings.NONE));
     List<TriedAlert> alerts = new ArrayList<>();
-    List<String> problems = new ArrayList<>();
+    List<Text> problems = new ArrayList<>();
     try (LibraryRunbooks runbooks = LibraryRunbooks.load(configuration, Duration.ofDays(1))) {
       AlertBatch batch =
           new AlertSources()
@@ -86,15 +87,15 @@ public final class AlertSimulationApplication {
               runbooks, new WantedRuns(configuration, runbooks), integration, configured);
       batch.alerts().forEach(alert -> alerts.add(simulation.of(alert)));
       problems.addAll(batch.unreadable());
-      runbooks.leftOut().forEach(file -> problems.add(file.line()));
+      runbooks.leftOut().forEach(file -> problems.add(Text.literal(file.line())));
     } catch (RunbookException e) {
-      problems.add(String.valueOf(e.getMessage()));
+      problems.add(CauseText.message(e));
     }
     if (arguments[4].equals("json")) {
-      out.println(Json.write(new TrialReport(alerts, problems)));
+      out.println(Json.write(new TrialReport(alerts, Text.inEnglish(problems))));
     } else {
       alerts.forEach(this::print);
-      problems.forEach(problem -> line("", Sentences.in(problem, language)));
+      problems.forEach(problem -> line("", problem.in(language)));
       line(
           "",
           text(
@@ -142,7 +143,7 @@ public final class AlertSimulationApplication {
               one.mode(),
               one.outcome()));
       one.parameters().forEach((name, value) -> line("      ", name + " = " + value));
-      one.reasons().forEach(reason -> line("      ", Sentences.in(reason, language)));
+      one.reasons().forEach(reason -> line("      ", reason.in(language)));
     }
     out.println();
   }

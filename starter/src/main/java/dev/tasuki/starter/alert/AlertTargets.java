@@ -34,7 +34,10 @@ record AlertTargets(TasukiConfiguration configuration) {
     if (found.size() > 1) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,
-          Text.of("several", Bounded.line(text, 200), Bounded.line(String.join(", ", found), 300)));
+          Text.of(
+              "alerts.several-targets",
+              Bounded.line(text, 200),
+              Bounded.line(String.join(", ", found), 300)));
     }
     return found.isEmpty() ? text : found.getFirst();
   }

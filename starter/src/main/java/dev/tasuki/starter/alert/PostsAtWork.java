@@ -23,7 +23,7 @@ final class PostsAtWork {
   /** The work goes on after the sender was told to come back: some senders never do. */
   <T> T within(Duration time, int bytes, Supplier<T> work) {
     if (!room.tryAcquire(bytes)) {
-      throw new RunbookException(RunbookError.ALERTS_DEFERRED, Text.of("full"));
+      throw new RunbookException(RunbookError.ALERTS_DEFERRED, Text.of("alerts.busy"));
     }
     try {
       return CompletableFuture.supplyAsync(work, Thread::startVirtualThread)
@@ -35,8 +35,7 @@ final class PostsAtWork {
       if (e.getCause() instanceof TimeoutException) {
         throw new RunbookException(
             RunbookError.ALERTS_DEFERRED,
-            "the alerts are still being worked on after %s; send them again, and see that Temporal and a worker run"
-                .formatted(DurationText.write(time)),
+            Text.of("alerts.still-working", DurationText.write(time)),
             e);
       }
       throw e.getCause() instanceof RunbookException cause ? cause : e;

@@ -4,6 +4,7 @@ import dev.tasuki.protocol.api.AlertEntry;
 import dev.tasuki.runs.payload.SharedStore;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,7 +51,7 @@ public final class RecentAlerts implements AutoCloseable {
     endFiles.begin();
   }
 
-  synchronized void add(AlertEntry.Case what, int count, String message) {
+  synchronized void add(AlertEntry.Case what, int count, Text message) {
     Instant now = now();
     entries.putLast(
         what,

@@ -20,7 +20,7 @@ record UnstartedAlert(
   private static final int LONGEST = 1_000;
 
   AlertAnswer.NotStarted answer() {
-    return new AlertAnswer.NotStarted(alert.name(), runbook, why.error().id(), message());
+    return new AlertAnswer.NotStarted(alert.name(), runbook, why.error().id(), message().english());
   }
 
   Notice notice() {
@@ -38,12 +38,12 @@ record UnstartedAlert(
     // Which label is missing or which expression fails, but no value of this one alert.
     String fault =
         why.error() == RunbookError.EXPRESSION_INVALID
-            ? why.text().argumentOf("expression-no-value", 0).map(Text::english).orElse(message())
+            ? why.text().argumentOf("expression.no-value", 0).orElse(message()).english()
             : target;
     return List.of(integration, alert.name(), runbook, outcome, fault);
   }
 
-  private String message() {
-    return Bounded.line(String.valueOf(why.getMessage()), LONGEST);
+  Text message() {
+    return Bounded.line(why.text(), LONGEST);
   }
 }

@@ -11,6 +11,7 @@ import dev.tasuki.starter.run.AlertStart;
 import dev.tasuki.starter.run.LostRuns;
 import dev.tasuki.starter.run.RunStart;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ record WantedRun(
     RunStart start,
     boolean proposed,
     String command,
-    List<String> ignored,
+    List<Text> ignored,
     Alert alert,
     List<String> ids,
     Optional<RunbookException> limited) {

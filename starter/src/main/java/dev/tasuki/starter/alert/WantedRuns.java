@@ -233,18 +233,21 @@ final class WantedRuns {
         && !integration.targets().contains(target.name())) {
       throw new RunbookException(
           RunbookError.TARGET_NOT_ALLOWED,
-          Text.of("integration-may-not", integration.name(), target.name(), integration.name()));
+          Text.of(
+              "integration.target-not-allowed",
+              integration.name(),
+              target.name(),
+              integration.name()));
     }
   }
 
-  private String reason(boolean proposed, String command, List<String> ignored) {
+  private String reason(boolean proposed, String command, List<Text> ignored) {
     List<String> parts = new ArrayList<>();
     if (proposed) {
       parts.add(Proposal.text(command, language));
     }
     if (!ignored.isEmpty()) {
-      parts.add(
-          Messages.of(WantedRuns.class, language).text("ignored", String.join(". ", ignored)));
+      parts.add(Messages.of(WantedRuns.class, language).text("ignored", Text.join(". ", ignored)));
     }
     return Bounded.line(String.join(" ", parts), LONGEST_REASON);
   }

@@ -64,10 +64,10 @@ public final class ApiAuthentication {
     Optional<String> token =
         SecretComparison.bearer(request.getHeaders().findFirst(HttpHeaders.AUTHORIZATION));
     if (token.isEmpty()) {
-      throw new RunbookException(RunbookError.UNAUTHENTICATED, Text.of("request-no-bearer"));
+      throw new RunbookException(RunbookError.UNAUTHENTICATED, Text.of("token.missing"));
     }
     if (!keptPrivate(request.isSecure(), peer)) {
-      throw new RunbookException(RunbookError.UNAUTHENTICATED, Text.of("bearer-token-came"));
+      throw new RunbookException(RunbookError.UNAUTHENTICATED, Text.of("token.over-plain-http"));
     }
     Person person = holder(request, token.get());
     boolean agent = allowances.isAgent(person);

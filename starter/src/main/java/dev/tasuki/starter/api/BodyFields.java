@@ -12,6 +12,7 @@ import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.starter.text.BodyLimit;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.time.Instant;
@@ -30,13 +31,13 @@ import java.util.stream.Stream;
 
 /** The fields of a JSON body, read with messages for the user who wrote it. */
 record BodyFields(ObjectNode node) {
-  private static final String OBJECT = "an object of names and values";
-  private static final Map<Class<?>, String> EXPECTED =
+  private static final Text OBJECT = Text.of("request.expected.object");
+  private static final Map<Class<?>, Text> EXPECTED =
       Map.of(
           Verdict.class,
-          "approve or deny",
+          Text.of("request.expected.verdict"),
           WayOn.class,
-          "retry, skip, done, undo, abort, pass or close");
+          Text.of("request.expected.order"));
 
   /** The body may have only fields that the request has. */
   static BodyFields of(byte[] body, Class<? extends Record> request) {
@@ -45,13 +46,12 @@ record BodyFields(ObjectNode node) {
     try {
       root = Json.mapper().readTree(BodyLimit.check(body));
     } catch (JsonProcessingException e) {
-      throw new RunbookException(RunbookError.USAGE_WRONG, "the body is no JSON; send an object");
+      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("request.not-json"));
     } catch (IOException e) {
-      throw new RunbookException(RunbookError.USAGE_WRONG, "the body is no UTF-8 text");
+      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("request.not-utf8"));
     }
     if (!(root instanceof ObjectNode object)) {
-      throw new RunbookException(
-          RunbookError.USAGE_WRONG, "the body is no JSON object; expected one with " + known);
+      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("request.not-object", known));
     }
     return of(object, request);
   }
@@ -62,10 +62,10 @@ record BodyFields(ObjectNode node) {
       if (!known.contains(field.getKey())) {
         throw new RunbookException(
             RunbookError.USAGE_WRONG,
-            "the body has a field \""
-                + Bounded.line(field.getKey(), 60)
-                + "\"; expected only "
-                + String.join(", ", known));
+            Text.of(
+                "request.field-unknown",
+                Bounded.line(field.getKey(), 60),
+                String.join(", ", known)));
       }
     }
     return new BodyFields(object);
@@ -91,20 +91,20 @@ record BodyFields(ObjectNode node) {
   private Object value(String name, JavaType type) {
     Class<?> raw = type.getRawClass();
     if (raw == boolean.class || holds(type, Boolean.class)) {
-      return find(name, JsonNode::isBoolean, "true or false")
+      return find(name, JsonNode::isBoolean, Text.of("expected.bool"))
           .map(JsonNode::asBoolean)
           .orElse(false);
     }
     if (raw == int.class) {
-      return find(name, JsonNode::isInt, "a whole number").map(JsonNode::asInt).orElse(0);
+      return find(name, JsonNode::isInt, Text.of("expected.whole")).map(JsonNode::asInt).orElse(0);
     }
     if (raw == Optional.class) {
       return text(name).map(text -> holds(type, Instant.class) ? moment(name, text) : text);
     }
     if (raw == List.class) {
       return holds(type, Integer.class)
-          ? items(name, JsonNode::isInt, "a list of whole numbers")
-          : items(name, JsonNode::isTextual, "a list of names");
+          ? items(name, JsonNode::isInt, Text.of("request.expected.numbers"))
+          : items(name, JsonNode::isTextual, Text.of("request.expected.names"));
     }
     if (raw == SortedMap.class) {
       return find(name, JsonNode::isObject, OBJECT).map(Json::tree).orElseGet(TreeMap::new);
@@ -125,14 +125,15 @@ record BodyFields(ObjectNode node) {
             ? IncidentSeverity.of(word)
             : Optional.of(word).filter(words::contains);
     return found.orElseThrow(
-        () -> wrong(name, word, EXPECTED.getOrDefault(type, String.join(", ", words))));
+        () ->
+            wrong(name, word, EXPECTED.getOrDefault(type, Text.literal(String.join(", ", words)))));
   }
 
   private static Instant moment(String name, String text) {
     try {
       return OffsetDateTime.parse(text).toInstant();
     } catch (DateTimeParseException e) {
-      throw wrong(name, text, "a moment with its zone, such as 2026-11-22T09:00:00Z");
+      throw wrong(name, text, Text.of("request.expected.moment"));
     }
   }
 
@@ -149,7 +150,7 @@ record BodyFields(ObjectNode node) {
   }
 
   private static RunbookException missing(String name) {
-    return new RunbookException(RunbookError.USAGE_WRONG, "the body has no \"" + name + "\"");
+    return new RunbookException(RunbookError.USAGE_WRONG, Text.of("request.field-missing", name));
   }
 
   private static List<String> names(Class<? extends Record> request) {
@@ -162,7 +163,7 @@ record BodyFields(ObjectNode node) {
   }
 
   /** Empty where the field is missing or null; a value that does not fit is refused. */
-  private Optional<JsonNode> find(String name, Predicate<JsonNode> fits, String expected) {
+  private Optional<JsonNode> find(String name, Predicate<JsonNode> fits, Text expected) {
     JsonNode value = node.path(name);
     if (value.isMissingNode() || value.isNull()) {
       return Optional.empty();
@@ -173,19 +174,19 @@ record BodyFields(ObjectNode node) {
     return Optional.of(value);
   }
 
-  private List<JsonNode> items(String name, Predicate<JsonNode> fits, String expected) {
+  private List<JsonNode> items(String name, Predicate<JsonNode> fits, Text expected) {
     return find(name, list -> list.isArray() && list.valueStream().allMatch(fits), expected)
         .map(list -> list.valueStream().toList())
         .orElse(List.of());
   }
 
   private Optional<String> text(String name) {
-    return find(name, JsonNode::isTextual, "text").map(JsonNode::asText);
+    return find(name, JsonNode::isTextual, Text.of("value.kind.text")).map(JsonNode::asText);
   }
 
-  static RunbookException wrong(String name, String value, String expected) {
+  static RunbookException wrong(String name, String value, Text expected) {
     return new RunbookException(
         RunbookError.USAGE_WRONG,
-        "\"" + name + "\" is \"" + Bounded.line(value, 60) + "\"; expected " + expected);
+        Text.of("request.field-wrong", name, Bounded.line(value, 60), expected));
   }
 }

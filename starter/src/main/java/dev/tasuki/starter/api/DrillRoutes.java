@@ -3,6 +3,7 @@ package dev.tasuki.starter.api;
 import dev.tasuki.incidents.drill.DrillProgress;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.starter.drill.Drills;
+import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
@@ -39,6 +40,6 @@ final class DrillRoutes {
   @Consumes(MediaType.ALL)
   Answer abort(HttpRequest<?> request, @Body byte[] body) {
     drills.abort(ApiAuthentication.personOf(request), RequestBodies.drillAbort(body).word());
-    return new Answer(true, "The drill is ending, and its changes will be rolled back.");
+    return new Answer(true, Text.of("drill.aborting"));
   }
 }

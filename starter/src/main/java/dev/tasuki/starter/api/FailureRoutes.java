@@ -4,6 +4,7 @@ import dev.tasuki.protocol.api.failure.FailureList;
 import dev.tasuki.protocol.api.failure.FixAnswer;
 import dev.tasuki.starter.failure.FixStarts;
 import dev.tasuki.starter.failure.OpenFailures;
+import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Consumes;
@@ -33,7 +34,7 @@ final class FailureRoutes {
   @Get("/failures")
   FailureList list(HttpRequest<?> request, @QueryValue(defaultValue = "en") String language) {
     if (!LANGUAGES.contains(language)) {
-      throw BodyFields.wrong("language", language, String.join(", ", LANGUAGES));
+      throw BodyFields.wrong("language", language, Text.literal(String.join(", ", LANGUAGES)));
     }
     OpenFailures.Found found =
         failures.of(ApiAuthentication.personOf(request), Locale.of(language));

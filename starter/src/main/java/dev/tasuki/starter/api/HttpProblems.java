@@ -23,12 +23,12 @@ public final class HttpProblems {
   static MutableHttpResponse<ApiProblem> of(RunbookException e) {
     HttpStatus status = status(e.error());
     List<Text> lines = RefusalLines.of(e.text());
-    String detail = lines.isEmpty() ? e.error().meaning() : lines.getFirst().english();
+    Text detail = lines.isEmpty() ? Text.literal(e.error().meaning()) : lines.getFirst();
     return of(status, e.error(), detail, lines.stream().skip(1).toList());
   }
 
   static MutableHttpResponse<ApiProblem> of(
-      HttpStatus status, RunbookError error, String detail, List<Text> differences) {
+      HttpStatus status, RunbookError error, Text detail, List<Text> differences) {
     MutableHttpResponse<ApiProblem> response = HttpResponse.status(status);
     if (status == HttpStatus.SERVICE_UNAVAILABLE) {
       response.header(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
@@ -43,10 +43,11 @@ public final class HttpProblems {
                 "urn:tasuki:error:" + error.id().toLowerCase(Locale.ROOT),
                 error.meaning(),
                 status.getCode(),
-                detail,
+                detail.english(),
                 error.id(),
                 Text.inEnglish(differences),
-                differences));
+                differences,
+                detail));
   }
 
   public static HttpStatus status(RunbookError error) {

@@ -174,6 +174,7 @@ final class IncidentReportRoutes {
 
   private static RunbookException wrong(String name, String value, String example) {
     return new RunbookException(
-        RunbookError.USAGE_WRONG, Text.of("query", Bounded.line(value, 60), name, example));
+        RunbookError.USAGE_WRONG,
+        Text.of("incident.invalid-query", Bounded.line(value, 60), name, example));
   }
 }

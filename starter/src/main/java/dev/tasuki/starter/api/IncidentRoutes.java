@@ -5,6 +5,7 @@ import dev.tasuki.protocol.api.IncidentRequest;
 import dev.tasuki.protocol.api.OpenIncidentRequest;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.starter.incident.Incidents;
+import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
@@ -30,7 +31,7 @@ final class IncidentRoutes {
   List<IncidentView> list(HttpRequest<?> request) {
     String all = request.getParameters().getFirst("all").orElse("false");
     if (!List.of("true", "false").contains(all)) {
-      throw BodyFields.wrong("all", all, "true or false");
+      throw BodyFields.wrong("all", all, Text.of("expected.bool"));
     }
     return incidents.list(ApiAuthentication.personOf(request), all.equals("true"));
   }

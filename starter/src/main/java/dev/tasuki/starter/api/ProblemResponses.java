@@ -2,6 +2,7 @@ package dev.tasuki.starter.api;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import io.micronaut.core.annotation.NonNull;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MutableHttpResponse;
@@ -44,27 +45,23 @@ final class ProblemResponses implements ErrorResponseProcessor<Object> {
 
   private static MutableHttpResponse<?> problem(HttpStatus status, String request) {
     return switch (status.getCode()) {
-      case 404 -> wrong(status, request + " is no route of this server; see /openapi.yml");
-      case 405 -> wrong(status, request + ": this route takes another method; see Allow");
+      case 404 -> wrong(status, Text.of("request.no-route", request));
+      case 405 -> wrong(status, Text.of("request.wrong-method", request));
       case 413 ->
           HttpProblems.of(
-              status,
-              RunbookError.BODY_TOO_LARGE,
-              "the body is larger than 8 MiB; send less, or in parts (Alertmanager: max_alerts of"
-                  + " the receiver)",
-              List.of());
+              status, RunbookError.BODY_TOO_LARGE, Text.of("request.over-server-limit"), List.of());
       default ->
           status.getCode() >= 500
               ? HttpProblems.of(
                   status,
                   RunbookError.INTERNAL_ERROR,
-                  request + " failed by a mistake of Tasuki; the starter's log has the details",
+                  Text.of("request.failed-by-mistake", request),
                   List.of())
-              : wrong(status, request + ": " + status.getReason());
+              : wrong(status, Text.literal(request + ": " + status.getReason()));
     };
   }
 
-  private static MutableHttpResponse<?> wrong(HttpStatus status, String detail) {
+  private static MutableHttpResponse<?> wrong(HttpStatus status, Text detail) {
     return HttpProblems.of(status, RunbookError.USAGE_WRONG, detail, List.of());
   }
 }

@@ -20,6 +20,7 @@ import dev.tasuki.protocol.api.SwitchRequest;
 import dev.tasuki.protocol.api.TakeRequest;
 import dev.tasuki.protocol.oncall.ShiftRequest;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -107,7 +108,7 @@ final class RequestBodies {
     String word = new BodyFields(command).required(TYPE);
     Class<? extends Record> type = COMMANDS.get(word);
     if (type == null) {
-      throw BodyFields.wrong(TYPE, word, String.join(", ", COMMANDS.keySet()));
+      throw BodyFields.wrong(TYPE, word, Text.literal(String.join(", ", COMMANDS.keySet())));
     }
     command.remove(TYPE);
     Map<String, Object> values = stripped(command, type);

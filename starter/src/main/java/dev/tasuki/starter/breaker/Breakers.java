@@ -236,6 +236,6 @@ public final class Breakers {
   }
 
   private static RunbookException none(String what) {
-    return new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("no-breaker-open", what));
+    return new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("breaker.none-open", what));
   }
 }

@@ -10,6 +10,7 @@ import dev.tasuki.runs.signed.BreakerRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.breaker.BreakerState;
 import dev.tasuki.workflows.breaker.BreakerWorkflow;
 import dev.tasuki.workflows.run.TaskQueues;
@@ -57,8 +58,7 @@ public final class TemporalBreakers {
     try {
       return client.newUntypedWorkflowStub(id).query(BreakerWorkflow.BOARD, StormBoard.class);
     } catch (RuntimeException e) {
-      RunbookException failure =
-          TemporalFailures.ofWorker(e, id, "no worker answers for what alerts may start");
+      RunbookException failure = TemporalFailures.ofWorker(e, id, Text.of("no-worker.breakers"));
       if (failure.error() == RunbookError.RUN_UNKNOWN) {
         return StormBoard.empty(target);
       }
@@ -103,7 +103,7 @@ public final class TemporalBreakers {
             .build();
     return temporal.inTime(
         id,
-        "no worker answers, without which no alert starts anything; send the alerts again",
+        Text.of("no-worker.alerts"),
         () ->
             stub.executeUpdateWithStart(
                 options, new Object[] {asks}, new Object[] {BreakerState.first(asks.target())}));

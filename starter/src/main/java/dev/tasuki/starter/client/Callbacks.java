@@ -144,7 +144,7 @@ public final class Callbacks implements CallbackWorkflow.Steps {
           ? Optional.empty()
           : Optional.of("HTTP " + answer.statusCode());
     } catch (IOException e) {
-      return Optional.of(CauseText.of(e));
+      return Optional.of(CauseText.of(e).english());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the starter is being stopped", e);

@@ -95,7 +95,8 @@ final class CodecRoute {
           "codec",
           person.name(),
           run,
-          new RunbookException(RunbookError.NOT_ALLOWED, Text.of("no-viewer", person.name())));
+          new RunbookException(
+              RunbookError.NOT_ALLOWED, Text.of("codec.not-allowed", person.name())));
       return false;
     }
     Instant now = clock.instant();
@@ -112,10 +113,7 @@ final class CodecRoute {
       JsonFormat.parser().ignoringUnknownFields().merge(new String(body, UTF_8), values);
       return values;
     } catch (InvalidProtocolBufferException e) {
-      throw new RunbookException(
-          RunbookError.USAGE_WRONG,
-          "the body is no list of Temporal's payloads; send an object with \"payloads\"",
-          e);
+      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("codec.invalid-body"), e);
     }
   }
 }

@@ -17,10 +17,10 @@ public record Banner(String text, List<String> details, String code) {
     List<Text> lines = RefusalLines.of(refusal.text());
     Text first = lines.isEmpty() ? Text.EMPTY : lines.getFirst();
     String text =
-        first.isUnkeyed()
+        first.isUnkeyed() || first.isLiteral()
             ? ErrorText.of(
                 refusal.error(),
-                first.isEmpty() ? refusal.error().meaning() : first.english(),
+                first.isEmpty() ? Text.literal(refusal.error().meaning()) : first,
                 words.language())
             : words.said(first);
     return new Banner(text, lines.stream().skip(1).map(words::said).toList(), refusal.error().id());

@@ -4,7 +4,6 @@ import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.starter.console.form.FormValues;
 import dev.tasuki.starter.run.listing.RunFilter;
-import dev.tasuki.values.message.Sentences;
 import java.util.Optional;
 
 /**
@@ -24,7 +23,7 @@ public record Visit(
 
   /** Back to the same page. */
   public PageReply back(Answer answer) {
-    return new PageReply.Moved(address, Sentences.in(answer.message(), words.language()));
+    return new PageReply.Moved(address, answer.messageText().in(words.language()));
   }
 
   /** The address with one parameter of its query replaced. */

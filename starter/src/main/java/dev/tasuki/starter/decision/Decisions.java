@@ -108,7 +108,7 @@ public final class Decisions {
       checkClick(request.clickId());
       if (request.step().isEmpty() && request.wayOn() != WayOn.ABORT) {
         throw new RunbookException(
-            RunbookError.USAGE_WRONG, Text.of("needs-step-held", request.wayOn().word()));
+            RunbookError.USAGE_WRONG, Text.of("decision.needs-step", request.wayOn().word()));
       }
       TemporalRuns.Known known = temporal.known(person, run);
       if (request.wayOn() == WayOn.PASS) {
@@ -236,10 +236,7 @@ public final class Decisions {
       }
       // Temporal keeps a signal until a worker comes; the click id counts once on either way.
       temporal.signal(run, RunOperations.DECIDE_LATER, signed);
-      return new Answer(
-          true,
-          "Noted, and not yet counted: no worker answers now. It counts, by the same rules, as soon"
-              + " as one does; look at the run again.");
+      return new Answer(true, Text.of("decision.queued"));
     }
   }
 
@@ -267,24 +264,21 @@ public final class Decisions {
     if (open.isEmpty()) {
       throw new RunbookException(
           RunbookError.QUESTION_CLOSED,
-          "no approval request is open at \""
-              + Bounded.line(request.gate(), 200)
-              + "\""
-              + others(view));
+          Text.of("decision.no-request", Bounded.line(request.gate(), 200), others(view)));
     }
     Question question = open.get();
     if (request.revision() < 1 || !PREFIX.matcher(hex).matches()) {
-      throw changed(Text.of("decision-does-not"), question);
+      throw changed(Text.of("decision.no-digest"), question);
     }
     if (!bare(question.digest()).startsWith(hex)) {
-      throw changed(Text.of("decision-about-digest", hex), question);
+      throw changed(Text.of("decision.other-digest", hex), question);
     }
     return question.digest();
   }
 
   private static RunbookException changed(Text what, Question open) {
     List<Text> lines = new ArrayList<>(List.of(what));
-    lines.add(Text.of("open-now-revision", open.revision(), open.digest()));
+    lines.add(Text.of("decision.open-revision", open.revision(), open.digest()));
     lines.add(Text.of("request.asks", Bounded.line(open.ask(), 300)));
     lines.addAll(
         ShortList.ofTexts(
@@ -298,11 +292,11 @@ public final class Decisions {
     return step.path() + ": " + step.action() + " " + Bounded.line(step.input().toString(), 300);
   }
 
-  private static String others(RunView view) {
+  private static Text others(RunView view) {
     List<String> gates = view.questions().stream().map(Question::gate).toList();
     return gates.isEmpty()
-        ? "; nothing is asked now: " + Bounded.line(view.now(), 200)
-        : "; open are: " + Bounded.line(String.join(", ", gates), 300);
+        ? Text.of("decision.nothing-open", Bounded.line(view.nowText(), 200))
+        : Text.of("decision.open-requests", Bounded.line(String.join(", ", gates), 300));
   }
 
   private static String bare(String digest) {
@@ -313,7 +307,7 @@ public final class Decisions {
   public static String reason(String text) {
     if (text.length() > REASON) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG, Text.of("reason-characters-at", text.length(), REASON));
+          RunbookError.USAGE_WRONG, Text.of("decision.reason-too-long", text.length(), REASON));
     }
     return text.strip();
   }
@@ -326,7 +320,8 @@ public final class Decisions {
   public static void checkClick(String clickId) {
     if (!CLICK.matcher(clickId).matches()) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG, Text.of("click-id-not", Bounded.line(clickId, 60)));
+          RunbookError.USAGE_WRONG,
+          Text.of("decision.invalid-click-id", Bounded.line(clickId, 60)));
     }
   }
 }

@@ -19,7 +19,6 @@ import dev.tasuki.starter.slack.SlackCalls;
 import dev.tasuki.starter.slack.SlackWorkspace;
 import dev.tasuki.starter.slack.SocketConnection;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.net.URI;
@@ -156,8 +155,7 @@ final class SlackMembersCheckup implements Checkup {
     } catch (IOException e) {
       return Diagnosis.degraded(
           APP_TOKEN,
-          messages.text(
-              "socket.closed", url.getHost(), Sentences.in(SocketConnection.cause(e), language)),
+          messages.text("socket.closed", url.getHost(), SocketConnection.cause(e).in(language)),
           messages.text("socket.closed.fix", url.getHost()));
     } finally {
       http.shutdownNow();

@@ -32,7 +32,8 @@ final class DrillAbsences implements Absences {
   public void check(Person person, String incident, String target) {
     if ((settings.forDrills(target) || target.equals(Target.none().name()))
         && settings.drillTargets().stream().anyMatch(it -> absent(it, incident, person))) {
-      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("away", person.name()));
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED, Text.of("drill.member-absent", person.name()));
     }
   }
 

@@ -26,6 +26,7 @@ import dev.tasuki.starter.drill.DrillWorkflow.Step;
 import dev.tasuki.starter.incident.Incidents;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import io.temporal.activity.Activity;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -69,7 +70,8 @@ public final class DrillControl implements DrillWorkflow.Steps {
   public boolean admit(Signed<DrillRecord> drill) {
     try {
       if (verified(drill).at().plus(FRESH).isBefore(clock.instant())) {
-        throw new RunbookException(RunbookError.SIGNATURE_REFUSED, Text.of("stale"));
+        throw new RunbookException(
+            RunbookError.SIGNATURE_REFUSED, Text.of("drill.request-too-old"));
       }
       return true;
     } catch (RunbookException e) {
@@ -134,7 +136,7 @@ public final class DrillControl implements DrillWorkflow.Steps {
         () -> {
           DrillRecord drill = verified(step.drill());
           if (realIncident(incidents, drill.organiser()).isPresent()) {
-            return Done.ends(Why.REAL_INCIDENT, "");
+            return Done.ends(Why.REAL_INCIDENT, Text.EMPTY);
           }
           return step.incident().isEmpty() ? Done.NOTHING : ended(drill, incident(drill, step));
         });
@@ -157,8 +159,8 @@ public final class DrillControl implements DrillWorkflow.Steps {
             entry ->
                 !entry.by().equals(DrillRecord.CONTROL) && drill.scenario().abortedBy(entry.text()))
         .findFirst()
-        .map(entry -> Done.ends(Why.ABORTED, entry.by()))
-        .orElse(view.phase().active() ? Done.NOTHING : Done.ends(Why.RESOLVED, ""));
+        .map(entry -> Done.ends(Why.ABORTED, Text.literal(entry.by())))
+        .orElse(view.phase().active() ? Done.NOTHING : Done.ends(Why.RESOLVED, Text.EMPTY));
   }
 
   @Override
@@ -187,7 +189,9 @@ public final class DrillControl implements DrillWorkflow.Steps {
           if (view.signature().isEmpty()) {
             // What failed may name a fault, which only organisers are to know of.
             Ending told =
-                ending.why() == Why.INJECT_FAILED ? new Ending(ending.why(), "-") : ending;
+                ending.why() == Why.INJECT_FAILED
+                    ? new Ending(ending.why(), Text.literal("-"))
+                    : ending;
             String total =
                 progress
                     .score()
@@ -239,14 +243,14 @@ public final class DrillControl implements DrillWorkflow.Steps {
   }
 
   /** What a repeat may fix fails the activity; any other refusal is its answer. */
-  private Done unlessRefused(Function<String, Done> refused, Supplier<Done> work) {
+  private Done unlessRefused(Function<Text, Done> refused, Supplier<Done> work) {
     try {
       return work.get();
     } catch (RunbookException e) {
       if (e.error().category().passing()) {
         throw e;
       }
-      return refused.apply(Bounded.line(String.valueOf(e.getMessage()), 500));
+      return refused.apply(Bounded.line(CauseText.message(e), 500));
     }
   }
 
@@ -269,7 +273,7 @@ public final class DrillControl implements DrillWorkflow.Steps {
   }
 
   static RunbookException foreign() {
-    return new RunbookException(RunbookError.SIGNATURE_REFUSED, Text.of("foreign"));
+    return new RunbookException(RunbookError.SIGNATURE_REFUSED, Text.of("drill.foreign-step"));
   }
 
   private static Person control(DrillRecord drill) {

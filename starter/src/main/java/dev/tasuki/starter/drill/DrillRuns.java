@@ -24,6 +24,7 @@ import dev.tasuki.starter.library.Runbooks;
 import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,8 +83,8 @@ final class DrillRuns {
   /**
    * Stops the runs of those who practised. What a run has finished is their recovery, and stays.
    */
-  List<String> stop(DrillRecord drill, List<IncidentRun> ofIncident) {
-    List<String> left = new ArrayList<>();
+  List<Text> stop(DrillRecord drill, List<IncidentRun> ofIncident) {
+    List<Text> left = new ArrayList<>();
     boolean busy = false;
     for (IncidentRun run : ofIncident.reversed()) {
       if (Bookkeeping.is(run)) {
@@ -100,7 +101,7 @@ final class DrillRuns {
         if (e.error().category().passing()) {
           throw e;
         }
-        left.add("%s was not stopped: %s".formatted(run.id(), e.error().id()));
+        left.add(Text.of("drill.run-not-stopped", run.id(), e.error().id()));
       }
     }
     if (busy) {
@@ -112,7 +113,7 @@ final class DrillRuns {
   /**
    * What stands of a fault once its run is undone. A step without undo has said why it needs none.
    */
-  List<String> undo(DrillRecord drill, String run) {
+  List<Text> undo(DrillRecord drill, String run) {
     RunView view = aborted(drill, run);
     if (busy(view)) {
       throw StarterTasks.notYet();
@@ -125,14 +126,14 @@ final class DrillRuns {
   }
 
   /** Empty if the run has ended well. It may wait for an approval, and this with it. */
-  List<String> restored(DrillRecord drill, String run) {
+  List<Text> restored(DrillRecord drill, String run) {
     RunView view = runs.page(drill.organiser(), run).view();
     if (busy(view)) {
       throw StarterTasks.notYet();
     }
     return view.state().good()
         ? List.of()
-        : List.of("%s has not restored: %s".formatted(run, view.state().word()));
+        : List.of(Text.of("drill.not-restored", run, view.state().word()));
   }
 
   private RunView aborted(DrillRecord drill, String run) {
@@ -146,7 +147,8 @@ final class DrillRuns {
             decisions.command(
                 drill.organiser(),
                 run,
-                new CommandRequest("", 0, WayOn.ABORT, true, "the drill is over", drill.id()));
+                new CommandRequest(
+                    "", 0, WayOn.ABORT, true, Text.of("drill.is-over").english(), drill.id()));
       } catch (RunbookException e) {
         // It may have ended meanwhile.
         if (!runs.page(drill.organiser(), run).view().state().ended()) {
@@ -169,14 +171,13 @@ final class DrillRuns {
                 .noneMatch(it -> it.undo() == UndoState.DEBT || !it.certain()));
   }
 
-  private static List<String> standing(RunView view, Predicate<RunView.Change> stands) {
-    return ShortList.of(
+  private static List<Text> standing(RunView view, Predicate<RunView.Change> stands) {
+    return ShortList.ofTexts(
         view.changes().stream()
             .filter(change -> !Bookkeeping.is(change.action()) && stands.test(change))
             .map(
                 change ->
-                    "%s has not rolled back: %s"
-                        .formatted(view.id(), Bounded.line(change.what(), 200)))
+                    Text.of("drill.not-rolled-back", view.id(), Bounded.line(change.what(), 200)))
             .toList(),
         20);
   }

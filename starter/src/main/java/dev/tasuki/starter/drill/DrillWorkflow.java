@@ -6,6 +6,8 @@ import dev.tasuki.incidents.drill.DrillRecord;
 import dev.tasuki.incidents.drill.DrillScore;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.WorkflowIds;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
 import io.temporal.workflow.QueryMethod;
@@ -66,18 +68,31 @@ public interface DrillWorkflow {
    * @param ending present where the drill ends by it
    * @param left what it could not put back
    */
-  record Done(String made, Optional<Ending> ending, List<String> left, Optional<DrillScore> score) {
+  record Done(
+      String made,
+      Optional<Ending> ending,
+      List<String> left,
+      Optional<DrillScore> score,
+      @Beside List<Text> leftTexts) {
+    public Done {
+      leftTexts = Text.beside(left, leftTexts);
+    }
+
+    public Done(String made, Optional<Ending> ending, List<Text> left, Optional<DrillScore> score) {
+      this(made, ending, Text.inEnglish(left), score, left);
+    }
+
     static final Done NOTHING = made("");
 
     static Done made(String id) {
       return new Done(id, Optional.empty(), List.of(), Optional.empty());
     }
 
-    static Done ends(DrillProgress.Why why, String detail) {
+    static Done ends(DrillProgress.Why why, Text detail) {
       return new Done("", Optional.of(new Ending(why, detail)), List.of(), Optional.empty());
     }
 
-    static Done left(List<String> left) {
+    static Done left(List<Text> left) {
       return new Done("", Optional.empty(), left, Optional.empty());
     }
   }

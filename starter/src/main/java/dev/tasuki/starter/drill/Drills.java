@@ -107,7 +107,8 @@ public final class Drills {
           .orElseThrow(
               () ->
                   new RunbookException(
-                      RunbookError.NOT_ALLOWED, Text.of("busy", scenario.target())));
+                      RunbookError.NOT_ALLOWED,
+                      Text.of("drill.already-running", scenario.target())));
     } catch (RunbookException e) {
       audit.refused("drill", person.name(), "", e);
       throw e;
@@ -131,7 +132,8 @@ public final class Drills {
     List<String> marked = abortedBy(word, configuration.incidents().drillTargets());
     List<String> targets = marked.isEmpty() ? abortedBy(word, unmarked()) : marked;
     if (targets.isEmpty()) {
-      RunbookException none = new RunbookException(RunbookError.NOT_ALLOWED, Text.of("word"));
+      RunbookException none =
+          new RunbookException(RunbookError.NOT_ALLOWED, Text.of("drill.unknown-abort-word"));
       audit.refused("drill", person.name(), "", none);
       throw none;
     }
@@ -192,7 +194,8 @@ public final class Drills {
         .incidents()
         .drillOrganisers()
         .filter(person.groups()::contains)
-        .orElseThrow(() -> new RunbookException(RunbookError.NOT_ALLOWED, Text.of("organisers")));
+        .orElseThrow(
+            () -> new RunbookException(RunbookError.NOT_ALLOWED, Text.of("drill.not-organiser")));
   }
 
   private static DrillScenario read(String text) {
@@ -202,7 +205,8 @@ public final class Drills {
             () ->
                 new RunbookException(
                     RunbookError.USAGE_WRONG,
-                    Text.of("mistake", problems.sorted().getFirst().place().line())));
+                    Text.of(
+                        "drill.invalid-scenario", problems.sorted().getFirst().place().line())));
   }
 
   private void check(Person person, DrillScenario scenario) {
@@ -221,13 +225,15 @@ public final class Drills {
       if (inject instanceof Inject.Absence away
           && !configuration.people().members().containsKey(away.person())) {
         throw new RunbookException(
-            RunbookError.USAGE_WRONG, Text.of("absent", Bounded.line(away.person(), 60)));
+            RunbookError.USAGE_WRONG,
+            Text.of("drill.unknown-member", Bounded.line(away.person(), 60)));
       }
     }
     Optional<IncidentView> real = DrillControl.realIncident(incidents, person);
     if (real.isPresent()) {
       throw new RunbookException(
-          RunbookError.NOT_ALLOWED, Text.of("real", real.get().id(), real.get().severity()));
+          RunbookError.NOT_ALLOWED,
+          Text.of("drill.real-incident", real.get().id(), real.get().severity()));
     }
   }
 

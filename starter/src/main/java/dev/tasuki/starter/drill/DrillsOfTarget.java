@@ -10,6 +10,7 @@ import dev.tasuki.incidents.drill.Inject;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.starter.background.StarterTasks;
+import dev.tasuki.values.message.Text;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInit;
 import java.time.Duration;
@@ -62,7 +63,7 @@ public final class DrillsOfTarget implements DrillWorkflow {
   public void abort(String word, String by) {
     current
         .filter(_ -> abortedBy(word))
-        .ifPresent(playing -> playing.end(Optional.of(new Ending(Why.ABORTED, by))));
+        .ifPresent(playing -> playing.end(Optional.of(new Ending(Why.ABORTED, Text.literal(by)))));
   }
 
   @Override
@@ -97,7 +98,7 @@ public final class DrillsOfTarget implements DrillWorkflow {
     private final Instant started = now();
     private final TreeMap<Integer, String> faults = new TreeMap<>();
     private final List<String> restoring = new ArrayList<>();
-    private final List<String> left = new ArrayList<>();
+    private final List<Text> left = new ArrayList<>();
     private final List<String> absent = new ArrayList<>();
     private int played;
     private String incident = "";
@@ -118,7 +119,7 @@ public final class DrillsOfTarget implements DrillWorkflow {
                 ? scenario.injects().get(played).at()
                 : scenario.duration();
         if (gone.compareTo(scenario.duration()) >= 0) {
-          end(Optional.of(new Ending(Why.TIME_UP, "")));
+          end(Optional.of(new Ending(Why.TIME_UP, Text.EMPTY)));
         } else if (gone.compareTo(next) >= 0) {
           inject();
         } else if (!Workflow.await(
@@ -155,22 +156,22 @@ public final class DrillsOfTarget implements DrillWorkflow {
     void putBack() {
       if (!incident.isEmpty()) {
         score = steps.score(step(played)).score();
-        left.addAll(steps.stop(step(played), progress(false)).left());
+        left.addAll(steps.stop(step(played), progress(false)).leftTexts());
       }
       faults.descendingMap().forEach((index, run) -> left.addAll(putBack(index, run)));
     }
 
-    private List<String> putBack(int index, String run) {
-      List<String> standing = steps.undo(step(index), run).left();
+    private List<Text> putBack(int index, String run) {
+      List<Text> standing = steps.undo(step(index), run).leftTexts();
       if (!(scenario.injects().get(index) instanceof Inject.Fault fault)
           || fault.restore().isEmpty()) {
         return standing;
       }
       Done restore = steps.restore(step(index));
-      List<String> failed = restore.left();
+      List<Text> failed = restore.leftTexts();
       if (failed.isEmpty()) {
         restoring.add(restore.made());
-        failed = steps.restored(step(index), restore.made()).left();
+        failed = steps.restored(step(index), restore.made()).leftTexts();
       }
       return failed.isEmpty() ? failed : Stream.concat(standing.stream(), failed.stream()).toList();
     }
@@ -194,8 +195,9 @@ public final class DrillsOfTarget implements DrillWorkflow {
           Stream.concat(faults.values().stream(), restoring.stream()).toList(),
           ending,
           score,
-          left,
-          over);
+          Text.inEnglish(left),
+          over,
+          left);
     }
   }
 }

@@ -129,7 +129,7 @@ public final class BrowserLogins {
       }
       return sessions.begin(logins.credential(new VerifiedToken(client.issuer(), claims)));
     } catch (ParseException e) {
-      throw OpenIdProvider.refused("it is no signed JWT");
+      throw OpenIdProvider.refused(Text.of("oidc.form"));
     }
   }
 

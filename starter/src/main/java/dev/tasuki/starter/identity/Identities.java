@@ -50,14 +50,12 @@ public final class Identities {
 
     Holder holder =
         found.orElseThrow(
-            () ->
-                new RunbookException(
-                    RunbookError.UNAUTHENTICATED, Text.of("bearer-token-belongs")));
+            () -> new RunbookException(RunbookError.UNAUTHENTICATED, Text.of("token.unknown")));
     LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
     if (!today.isBefore(holder.token().expires())) {
       throw new RunbookException(
           RunbookError.UNAUTHENTICATED,
-          Text.of("bearer-token-expired", holder.name(), holder.token().expires()));
+          Text.of("token.expired", holder.name(), holder.token().expires()));
     }
     return person(holder.name());
   }

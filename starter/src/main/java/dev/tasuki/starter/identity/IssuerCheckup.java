@@ -5,8 +5,8 @@ import dev.tasuki.configuration.policy.ApiSettings.Issuer;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.starter.text.Bounded;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.text.ParseException;
 import java.time.Clock;
@@ -26,7 +26,7 @@ public record IssuerCheckup(Issuer issuer, Outbound outbound, Locale language) i
       int keys = new OpenIdProvider(issuer, outbound, Clock.systemUTC()).fetchKeys();
       return List.of(Diagnosis.good(part(), Text.of("issuer.keys", keys).in(language)));
     } catch (IOException | ParseException e) {
-      String why = Sentences.in(Bounded.line(String.valueOf(e.getMessage()), 200), language);
+      String why = Bounded.line(CauseText.message(e), 200).in(language);
       return List.of(
           Diagnosis.degraded(
               part(),

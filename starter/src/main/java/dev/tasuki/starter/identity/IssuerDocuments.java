@@ -10,7 +10,9 @@ import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
 import dev.tasuki.configuration.outbound.Outbound;
 import dev.tasuki.configuration.policy.ApiSettings.Issuer;
 import dev.tasuki.configuration.systems.PrivateUrls;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
+import dev.tasuki.values.problem.ExplainedIoException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
@@ -83,9 +85,7 @@ record IssuerDocuments(Outbound outbound) implements ResourceRetriever {
   }
 
   private static IOException refused(String field, @Nullable Object value) {
-    return new IOException(
-        "its discovery names another issuer, or an address without https: %s"
-            .formatted(field + "=" + value));
+    return new ExplainedIoException(Text.of("oidc.discovery", field + "=" + value));
   }
 
   /** The answer to a token request, whatever its status: a refusal says why in its body. */
@@ -118,7 +118,7 @@ record IssuerDocuments(Outbound outbound) implements ResourceRetriever {
     try {
       return exchange.with(http);
     } catch (ExecutionException | TimeoutException | IllegalArgumentException e) {
-      throw new IOException(CauseText.of(e), e);
+      throw new ExplainedIoException(CauseText.of(e), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();

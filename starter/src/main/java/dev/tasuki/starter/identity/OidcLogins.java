@@ -184,7 +184,7 @@ public final class OidcLogins {
     try {
       return Optional.of(SignedJWT.parse(token));
     } catch (ParseException e) {
-      throw OpenIdProvider.refused("it is no signed JWT");
+      throw OpenIdProvider.refused(Text.of("oidc.form"));
     }
   }
 
@@ -193,7 +193,7 @@ public final class OidcLogins {
     try {
       return token.getJWTClaimsSet();
     } catch (ParseException e) {
-      throw OpenIdProvider.refused("it is no signed JWT");
+      throw OpenIdProvider.refused(Text.of("oidc.form"));
     }
   }
 
@@ -245,8 +245,7 @@ public final class OidcLogins {
     List<String> names = found.toList();
     if (names.size() != 1) {
       throw OpenIdProvider.refused(
-          "its subject \"%s\" fits %d members and clients in tasuki.yml, and has to fit one"
-              .formatted(Bounded.line(login.subject(), 200), names.size()));
+          Text.of("oidc.subject", Bounded.line(login.subject(), 200), names.size()));
     }
     return names.getFirst();
   }

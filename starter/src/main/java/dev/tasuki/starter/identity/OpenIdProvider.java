@@ -20,6 +20,8 @@ import dev.tasuki.configuration.policy.ApiSettings.Issuer;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URI;
@@ -103,27 +105,25 @@ final class OpenIdProvider {
     } catch (KeySourceException e) {
       throw new RunbookException(
           RunbookError.ISSUER_UNREACHABLE,
-          "the keys of the issuer \"%s\" cannot be fetched now (%s); try again, or use a configured token"
-              .formatted(issuer.name(), Bounded.line(String.valueOf(e.getMessage()), 200)),
+          Text.of("oidc.keys", issuer.name(), Bounded.line(CauseText.message(e), 200)),
           e);
     } catch (BadJOSEException | JOSEException e) {
-      throw refused(Bounded.line(String.valueOf(e.getMessage()), 200));
+      throw refused(Bounded.line(CauseText.message(e), 200));
     }
     if (claims.getSubject() == null
         || claims.getIssueTime() == null
         || claims.getExpirationTime() == null) {
-      throw refused("it lacks sub, iat or exp");
+      throw refused(Text.of("oidc.claims"));
     }
     Duration age = Duration.between(claims.getIssueTime().toInstant(), clock.instant());
     if (age.compareTo(oldest) >= 0 || age.plus(SKEW).isNegative()) {
-      throw refused("it was not issued within the time of api.session");
+      throw refused(Text.of("oidc.age"));
     }
     return claims;
   }
 
-  static RunbookException refused(String why) {
-    return new RunbookException(
-        RunbookError.UNAUTHENTICATED, "the OIDC token is refused: %s".formatted(why));
+  static RunbookException refused(Text why) {
+    return new RunbookException(RunbookError.UNAUTHENTICATED, Text.of("oidc.refused", why));
   }
 
   /** Fetches its keys past the cache; how many it has. */

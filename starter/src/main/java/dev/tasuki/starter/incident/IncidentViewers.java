@@ -9,6 +9,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.policy.Allowances;
 import dev.tasuki.protocol.policy.IncidentRights;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.runs.view.RefusalLines;
 import dev.tasuki.values.message.Text;
 import java.util.List;
 
@@ -36,8 +37,7 @@ final class IncidentViewers {
   void checkCommand(Person person, List<String> names) {
     if (!rights.mayCommand(person, names)) {
       throw new RunbookException(
-          RunbookError.NOT_ALLOWED,
-          Text.of("may-say-nothing-to-incidents-there-that-takes-a", person.name()));
+          RunbookError.NOT_ALLOWED, Text.of("incident.may-not-update", person.name()));
     }
   }
 
@@ -53,7 +53,7 @@ final class IncidentViewers {
       return refusal;
     }
     return new RunbookException(
-        refusal.error(), String.valueOf(refusal.getMessage()).lines().findFirst().orElse(""));
+        refusal.error(), RefusalLines.of(refusal.text()).stream().findFirst().orElse(Text.EMPTY));
   }
 
   private List<String> hidden(Person person, IncidentView view) {

@@ -103,7 +103,7 @@ public final class Incidents {
       if (restricted && !person.groups().contains(opening.restrictedTo())) {
         throw new RunbookException(
             RunbookError.NOT_ALLOWED,
-            Text.of("only-a-member-of-opens-an-incident-that-is", opening.restrictedTo()));
+            Text.of("incident.restricted-opening", opening.restrictedTo()));
       }
       Signed<IncidentOrigin> signed = signer.sign(origin);
       record(IncidentEntries.sent(signed, person, origin.at(), opening.title(), restricted, keys));
@@ -163,8 +163,7 @@ public final class Incidents {
   private IncidentCommand join(Person person, IncidentView view, IncidentCommand.Join join) {
     RunView run = runs.page(person, runs.find(person, join.run())).view();
     if (!List.of("", view.opening().restrictedTo()).contains(temporal.restrictionOfRun(run.id()))) {
-      throw new RunbookException(
-          RunbookError.INCIDENT_REFUSED, Text.of("the-run-is-restricted-and-the-incident-is-seen"));
+      throw new RunbookException(RunbookError.INCIDENT_REFUSED, Text.of("incident.run-restricted"));
     }
     names.checkForDrill(view.opening(), run.target());
     return new IncidentCommand.Join(run.id());

@@ -12,6 +12,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.starter.run.TemporalFailures;
 import dev.tasuki.starter.run.TemporalRuns;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.incident.IncidentRegister;
 import dev.tasuki.workflows.incident.IncidentWorkflow;
 import dev.tasuki.workflows.namespace.IncidentClient;
@@ -24,10 +25,8 @@ import java.util.function.Supplier;
 /** Incidents in Temporal, with its failures as ours. */
 @Singleton
 public final class TemporalIncidents {
-  private static final String UNANSWERED =
-      "no worker is responding for incidents; check that one is running, then try again";
-  private static final String UNCONFIRMED =
-      "no worker has confirmed it in time, and it may still count; send the same click again, which counts once";
+  private static final Text UNANSWERED = Text.of("no-worker.incidents");
+  private static final Text UNCONFIRMED = Text.of("no-worker.incident-order");
 
   private final IncidentClient client;
   private final TemporalRuns temporal;
@@ -65,10 +64,7 @@ public final class TemporalIncidents {
           IncidentWorkflow.idOf(order.body().incident()), UNCONFIRMED, () -> client.order(order));
     } catch (RunbookException e) {
       if (e.error() == RunbookError.QUESTION_CLOSED) {
-        throw new RunbookException(
-            RunbookError.INCIDENT_REFUSED,
-            "the incident is closed; open a new one if the problem has returned",
-            e);
+        throw new RunbookException(RunbookError.INCIDENT_REFUSED, Text.of("incident.closed"), e);
       }
       throw e;
     }

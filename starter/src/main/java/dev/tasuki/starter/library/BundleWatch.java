@@ -8,6 +8,7 @@ import dev.tasuki.runbook.library.Bundle;
 import dev.tasuki.runbook.library.BundleFile;
 import dev.tasuki.runbook.library.Library;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
 import java.io.IOException;
@@ -103,11 +104,11 @@ final class BundleWatch {
     if (!errors.isEmpty()) {
       throw new RunbookException(
           RunbookError.BUNDLE_REFUSED,
-          "the bundle has %d errors under this starter's tasuki.yml; fix them, and pack it again with"
-                  .formatted(errors.size())
-              + " this --config. The first of them:\n"
-              + ProblemRenderer.text(
-                  errors.subList(0, Math.min(TOLD, errors.size())), library.sources()));
+          Text.of(
+              "bundle.has-errors",
+              errors.size(),
+              ProblemRenderer.text(
+                  errors.subList(0, Math.min(TOLD, errors.size())), library.sources())));
     }
     refused = Optional.empty();
     inForce = next;

@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.protocol.notice.Notice;
 import dev.tasuki.starter.run.Memories;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,8 @@ public final class LeftOutFiles implements AutoCloseable {
 
   private void tell(Diagnosis file) {
     memories.tell(
-        new Notice(Notice.Kind.FILE, "", "", Optional.empty(), file.text(), "tasuki doctor"),
+        new Notice(
+            Notice.Kind.FILE, "", "", Optional.empty(), Text.literal(file.text()), "tasuki doctor"),
         List.of("left-out", file.text()));
   }
 

@@ -13,6 +13,8 @@ import dev.tasuki.runbook.definition.RunbookDefinition;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Undo;
 import dev.tasuki.runbook.pinned.PinnedRunbook;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -106,8 +108,7 @@ public final class NeededSystems {
     } catch (RunbookException e) {
       throw new RunbookException(
           RunbookError.SYSTEM_MISSING,
-          "nothing was started, since the step \"%s\" (%s) could not run: %s"
-              .formatted(step.name(), action, e.getMessage()),
+          Text.of("start.refused", step.name(), action, CauseText.message(e)),
           e);
     }
   }

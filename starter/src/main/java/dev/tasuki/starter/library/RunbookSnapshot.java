@@ -18,6 +18,7 @@ import dev.tasuki.runbook.trigger.TriggerMatcher;
 import dev.tasuki.starter.library.StartableRunbook.Fitted;
 import dev.tasuki.starter.library.StartableRunbook.TriggerMatch;
 import dev.tasuki.starter.library.StartableRunbook.Triggered;
+import dev.tasuki.values.message.Text;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -143,8 +144,9 @@ public record RunbookSnapshot(
         throw new RunbookException(
             RunbookError.PARAMETER_INVALID,
             values.complaints().stream()
-                .map(ParameterValues.Complaint::text)
-                .collect(Collectors.joining(". ")));
+                .map(ParameterValues.Complaint::whole)
+                .reduce((first, next) -> Text.of("sentences.two", first, next))
+                .orElseThrow());
       }
       return values.values();
     }
@@ -152,7 +154,7 @@ public record RunbookSnapshot(
     @Override
     public Fitted fit(SortedMap<String, Object> given) {
       SortedMap<String, Object> values = new TreeMap<>(given);
-      List<String> ignored = new ArrayList<>();
+      List<Text> ignored = new ArrayList<>();
       for (ParameterValues.Complaint complaint :
           ParameterValues.check(definition(), given).complaints()) {
         boolean needed =
@@ -161,7 +163,7 @@ public record RunbookSnapshot(
                 .allMatch(Parameter::required);
         if (!needed) {
           values.remove(complaint.parameter());
-          ignored.add(complaint.text());
+          ignored.add(complaint.whole());
         }
       }
       return new Fitted(values, ignored);

@@ -55,7 +55,7 @@ public interface Runbooks {
             () ->
                 new RunbookException(
                     RunbookError.RUNBOOK_UNKNOWN,
-                    Text.of("no-runbook-loaded", Bounded.line(id, 100), leftOutInWords())));
+                    Text.of("runbook.not-loaded", Bounded.line(id, 100), leftOutInWords())));
   }
 
   private String leftOutInWords() {

@@ -97,7 +97,7 @@ public interface StartableRunbook {
    *
    * @param ignored why the others were left out, one sentence for each
    */
-  record Fitted(SortedMap<String, Object> values, List<String> ignored) {
+  record Fitted(SortedMap<String, Object> values, List<Text> ignored) {
     public Fitted {
       ignored = List.copyOf(ignored);
     }

@@ -173,28 +173,20 @@ public final class RunLocks {
       LockClaim holder =
           state
               .holder()
-              .orElseThrow(
-                  () ->
-                      kept(
-                          "no run has the lock \""
-                              + Bounded.line(request.key(), 200)
-                              + "\"; tasuki locks lists those that some run has"));
+              .orElseThrow(() -> kept(Text.of("lock.not-held", Bounded.line(request.key(), 200))));
       String run = holder.run().workflowId();
       TemporalRuns.Known known = temporal.known(run);
       if (known.hiddenFrom(person)) {
-        throw kept("a run that you may not view has it");
+        throw kept(Text.of("lock.hidden-holder"));
       }
       allowances.checkCommand(
           person, known.runbook(), known.environment(), known.mode().orElse(""));
       if (state.queue().isEmpty()) {
-        throw kept("nobody waits for it; it stays with " + run);
+        throw kept(Text.of("lock.nobody-waits", run));
       }
       if (!state.sharers().isEmpty()) {
         throw kept(
-            state.sharers().getFirst().run().workflowId()
-                + " works under it, and "
-                + run
-                + " waits for that run");
+            Text.of("lock.shared-in-use", state.sharers().getFirst().run().workflowId(), run));
       }
       TakeRecord record =
           new TakeRecord(
@@ -213,7 +205,7 @@ public final class RunLocks {
     }
   }
 
-  private static RunbookException kept(String why) {
+  private static RunbookException kept(Text why) {
     return new RunbookException(RunbookError.LOCK_KEPT, why);
   }
 

@@ -188,8 +188,7 @@ public final class OnCallShifts {
     try {
       return follower.refresh();
     } catch (RuntimeException e) {
-      throw TemporalFailures.ofWorker(
-          e, OnCallWorkflow.ID, Text.of("on-call.board-unread").english());
+      throw TemporalFailures.ofWorker(e, OnCallWorkflow.ID, Text.of("on-call.board-unread"));
     }
   }
 

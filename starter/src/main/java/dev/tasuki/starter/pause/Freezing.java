@@ -131,8 +131,7 @@ public final class Freezing {
       case "lift" -> false;
       default ->
           throw new RunbookException(
-              RunbookError.USAGE_WRONG,
-              Text.of("action-expected-declare", Bounded.line(action, 60)));
+              RunbookError.USAGE_WRONG, Text.of("freeze.unknown-action", Bounded.line(action, 60)));
     };
   }
 
@@ -150,15 +149,14 @@ public final class Freezing {
     if (!problems.isEmpty()) {
       Problem first = problems.getFirst();
       throw new RunbookException(
-          RunbookError.PARAMETER_INVALID,
-          Bounded.line(first.message(), 300) + first.hint().map(hint -> "; " + hint).orElse(""));
+          RunbookError.PARAMETER_INVALID, Bounded.line(first.text(), 300).then(first.hintText()));
     }
   }
 
   private void checkNotConfigured(String name) {
     if (configuration.freezes().containsKey(name)) {
       throw new RunbookException(
-          RunbookError.PARAMETER_INVALID, Text.of("freeze-stands-tasuki", name));
+          RunbookError.PARAMETER_INVALID, Text.of("freeze.is-configured", name));
     }
   }
 

@@ -9,6 +9,7 @@ import dev.tasuki.protocol.policy.Quorum;
 import dev.tasuki.record.Target;
 import dev.tasuki.runs.signed.FreezeRecord;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.message.Text;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -60,9 +61,11 @@ final class StopRights {
     if (members().anyMatch(member -> Quorum.inAny(member, freeze.approvers()))) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
-          "only %s, or \"%s\" who declared it, may lift the freeze \"%s\"; ask one of them"
-              .formatted(
-                  String.join(", ", freeze.approvers()), freeze.person().name(), freeze.name()));
+          Text.of(
+              "freeze.lifters",
+              String.join(", ", freeze.approvers()),
+              freeze.person().name(),
+              freeze.name()));
     }
     check(person, freeze.targets(), freeze.environments());
   }
@@ -87,8 +90,7 @@ final class StopRights {
     if (!lacking.isEmpty()) {
       throw new RunbookException(
           RunbookError.NOT_ALLOWED,
-          "this order covers \"%s\", where \"%s\" may execute nothing; name only your own targets, or ask a member whom policy.may in tasuki.yml allows to execute there"
-              .formatted(String.join(", ", lacking), person.name()));
+          Text.of("rights.lacking", String.join(", ", lacking), person.name()));
     }
   }
 

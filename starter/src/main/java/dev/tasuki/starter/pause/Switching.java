@@ -111,7 +111,7 @@ public final class Switching {
       case "resume" -> false;
       default ->
           throw new RunbookException(
-              RunbookError.USAGE_WRONG, Text.of("action-expected-pause", Bounded.line(action, 60)));
+              RunbookError.USAGE_WRONG, Text.of("pause.unknown-action", Bounded.line(action, 60)));
     };
   }
 
@@ -121,7 +121,7 @@ public final class Switching {
             + (request.target().isPresent() ? 1 : 0)
             + (request.everything() ? 1 : 0);
     if (named != 1) {
-      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("name-what-be"));
+      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("pause.no-scope"));
     }
     if (!pause && request.run().filter(this::pausedAndGone).isPresent()) {
       String run = request.run().get();
@@ -175,7 +175,7 @@ public final class Switching {
       allowances.check(person, Verb.EXECUTE, known.runbook(), known.environment());
     }
     if (pause && !known.open()) {
-      throw new RunbookException(RunbookError.QUESTION_CLOSED, Text.of("run-over-tasuki", run));
+      throw new RunbookException(RunbookError.QUESTION_CLOSED, Text.of("run.already-over", run));
     }
   }
 
@@ -183,8 +183,11 @@ public final class Switching {
     if (pause && targets.named(name).isEmpty()) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,
-          "no cluster or account \"%s\" is configured; expected one of: %s"
-              .formatted(Bounded.line(name, 100), targets.names()));
+          Text.of(
+              "target.not-configured",
+              Text.of("noun.cluster-or-account"),
+              Bounded.line(name, 100),
+              targets.names()));
     }
     rights.check(person, List.of(name), List.of());
   }

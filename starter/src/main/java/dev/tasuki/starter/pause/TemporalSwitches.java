@@ -2,6 +2,7 @@ package dev.tasuki.starter.pause;
 
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.starter.run.TemporalFailures;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.pause.SwitchesWorkflow;
 import dev.tasuki.workflows.pause.recovery.SwitchesRecovery;
 import java.time.Instant;
@@ -19,8 +20,7 @@ public final class TemporalSwitches {
     try {
       return recovery.board();
     } catch (RuntimeException e) {
-      throw TemporalFailures.ofWorker(
-          e, SwitchesWorkflow.ID, "no worker answers for what is paused");
+      throw TemporalFailures.ofWorker(e, SwitchesWorkflow.ID, Text.of("no-worker.pauses"));
     }
   }
 

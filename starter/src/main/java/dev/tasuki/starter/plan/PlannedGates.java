@@ -17,6 +17,7 @@ import dev.tasuki.runbook.pinned.PinnedRunbook;
 import dev.tasuki.runbook.plan.PlannedSteps;
 import dev.tasuki.runbook.plan.ShownTemplates;
 import dev.tasuki.starter.run.ConfiguredTargets;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -116,11 +117,7 @@ public final class PlannedGates {
     String where = written.orElse(place.name());
     if (target.isEmpty()) {
       return nobody(
-          placed,
-          shown.at(placed).of(gate.ask()),
-          risk,
-          where,
-          "its target is known only when it runs");
+          placed, shown.at(placed).of(gate.ask()), risk, where, Text.of("plan.target-unknown"));
     }
     try {
       GatePolicy policy =
@@ -144,19 +141,14 @@ public final class PlannedGates {
                   .filter(own -> own.compareTo(policy.expires()) < 0)
                   .orElse(policy.expires())),
           AnswerUse.forms(Outline.of(runbook.definition())),
-          Optional.empty());
+          Optional.empty(),
+          Text.EMPTY);
     } catch (RunbookException e) {
-      return nobody(
-          placed,
-          shown.at(placed).of(gate.ask()),
-          risk,
-          where,
-          Optional.ofNullable(e.getMessage()).orElse(e.error().id()));
+      return nobody(placed, shown.at(placed).of(gate.ask()), risk, where, e.text());
     }
   }
 
-  private static Question nobody(
-      PlacedStep placed, String ask, Risk risk, String where, String why) {
+  private static Question nobody(PlacedStep placed, String ask, Risk risk, String where, Text why) {
     return new Question(
         placed.step().name(),
         ask,
@@ -166,7 +158,8 @@ public final class PlannedGates {
         List.of(),
         Optional.empty(),
         List.of(),
-        Optional.of(why));
+        Optional.of(why.english()),
+        why);
   }
 
   private List<String> people(GatePolicy policy, String requester) {

@@ -23,6 +23,7 @@ import dev.tasuki.starter.run.Runs;
 import dev.tasuki.starter.run.TemporalRuns;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import io.temporal.client.WorkflowClient;
 import jakarta.inject.Singleton;
 import java.time.Clock;
@@ -176,7 +177,7 @@ public final class ReadinessChecks implements ReadinessWorkflow.Steps {
             "",
             "",
             Optional.empty(),
-            text.morning(report),
+            Text.literal(text.morning(report)),
             "tasuki schedules readiness"),
         List.of(ReadinessSettings.REQUESTER, report.night().toString()));
     return true;

@@ -137,7 +137,8 @@ final class ReadinessPairs {
             .of(runbook, target, ReadinessSettings.REQUESTER, Template::text);
     gates.stream()
         .filter(gate -> !gate.target().contains("${"))
-        .flatMap(gate -> gate.nobody().stream())
+        .filter(gate -> gate.nobody().isPresent())
+        .map(gate -> gate.nobodyText())
         .forEach(
             why ->
                 found.add(ErrorText.of(RunbookError.CONFIGURATION_INVALID, why, texts.language())));

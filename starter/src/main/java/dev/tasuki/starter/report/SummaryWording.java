@@ -94,7 +94,7 @@ public final class SummaryWording {
         | JsonProcessingException
         | IllegalArgumentException e) {
       // Only the kind is told: a message may quote the token or the answer.
-      return without(words, "failed", CauseText.of(e));
+      return without(words, "failed", CauseText.of(e).english());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the starter is being stopped", e);

@@ -20,6 +20,8 @@ import dev.tasuki.starter.ring.RingSteps.Child;
 import dev.tasuki.starter.ring.RingSteps.Wave;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,16 +80,13 @@ public final class RingRunbook implements StartableRunbook {
     }
     this.children = waves.stream().flatMap(wave -> wave.children().stream()).toList();
     if (children.isEmpty() || children.size() > MOST_TARGETS) {
-      throw invalid(
-          "the ring \"%s\" has %d targets of the kind \"%s\"; expected 1 to %d"
-              .formatted(ring.name(), children.size(), kind, MOST_TARGETS));
+      throw invalid(Text.of("ring.wrong-size", ring.name(), children.size(), kind, MOST_TARGETS));
     }
     for (String name : given.keySet()) {
       if (name.contains(".")
           && children.stream().noneMatch(one -> name.startsWith(one.target().name() + "."))) {
         throw invalid(
-            "the parameter \"%s\" is for no target of this run; write TARGET.NAME with a target of the ring \"%s\""
-                .formatted(Bounded.line(name, 100), ring.name()));
+            Text.of("ring.parameter-without-target", Bounded.line(name, 100), ring.name()));
       }
     }
     Optional<RingWatch> watch =
@@ -153,7 +152,7 @@ public final class RingRunbook implements StartableRunbook {
       return new Child(target, each.on(target).parameters(values));
     } catch (RunbookException e) {
       throw new RunbookException(
-          e.error(), "for the target \"%s\": %s".formatted(target.name(), e.getMessage()), e);
+          e.error(), Text.of("ring.for-target", target.name(), CauseText.message(e)), e);
     }
   }
 
@@ -181,7 +180,7 @@ public final class RingRunbook implements StartableRunbook {
     return waves;
   }
 
-  private static RunbookException invalid(String message) {
+  private static RunbookException invalid(Text message) {
     return new RunbookException(RunbookError.PARAMETER_INVALID, message);
   }
 

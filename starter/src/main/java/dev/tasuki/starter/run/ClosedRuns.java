@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.namespace.replay.RunReplay;
 import io.temporal.api.enums.v1.HistoryEventFilterType;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -53,8 +54,10 @@ public final class ClosedRuns {
                       ? TemporalFailures.ofServer(e, listed.id())
                       : new RunbookException(
                           RunbookError.INTERNAL_ERROR,
-                          "the run is over (%s), and this starter cannot replay its history, so what it changed is not known here; see the starter's log, and tasuki audit --run %s"
-                              .formatted(listed.state(), Bounded.line(listed.id(), 200)),
+                          Text.of(
+                              "closed-run.no-replay",
+                              listed.state(),
+                              Bounded.line(listed.id(), 200)),
                           e));
     }
   }
@@ -85,14 +88,14 @@ public final class ClosedRuns {
         .getLast();
   }
 
-  private String how(HistoryEvent closing) {
+  private Text how(HistoryEvent closing) {
     if (closing.hasWorkflowExecutionTerminatedEventAttributes()) {
       WorkflowExecutionTerminatedEventAttributes by =
           closing.getWorkflowExecutionTerminatedEventAttributes();
       String who = by.getIdentity().isBlank() ? "?" : Bounded.line(by.getIdentity(), 100);
       return by.getReason().isBlank()
-          ? "Terminated in Temporal by %s".formatted(who)
-          : "Terminated in Temporal by %s: %s".formatted(who, Bounded.line(by.getReason(), 300));
+          ? Text.of("closed-run.terminated", who)
+          : Text.of("closed-run.terminated-with-reason", who, Bounded.line(by.getReason(), 300));
     }
     if (closing.hasWorkflowExecutionFailedEventAttributes()) {
       return TemporalFailures.text(
@@ -103,7 +106,7 @@ public final class ClosedRuns {
                   closing.getWorkflowExecutionFailedEventAttributes().getFailure()));
     }
     return closing.hasWorkflowExecutionTimedOutEventAttributes()
-        ? "Temporal ended the run at the time limit of its workflow"
-        : "Temporal closed the run before its last step";
+        ? Text.of("closed-run.timed-out")
+        : Text.of("closed-run.before-last-step");
   }
 }

@@ -48,8 +48,10 @@ public final class ConfiguredTargets {
    */
   public Target choose(RunbookDefinition runbook, Optional<String> name) {
     return switch (runbook.target()) {
-      case CLUSTER -> lookup.of(configured(configuration.clusters(), "cluster", name));
-      case ACCOUNT -> lookup.of(configured(configuration.accounts(), "account", name));
+      case CLUSTER ->
+          lookup.of(configured(configuration.clusters(), Text.of("target.kind-cluster"), name));
+      case ACCOUNT ->
+          lookup.of(configured(configuration.accounts(), Text.of("target.kind-account"), name));
       case NONE -> none(runbook, name);
     };
   }
@@ -96,43 +98,37 @@ public final class ConfiguredTargets {
   }
 
   /** The names of all of them, for users. */
-  public String names() {
+  public Text names() {
     SortedSet<String> all = new TreeSet<>(configuration.clusters().keySet());
     all.addAll(configuration.accounts().keySet());
-    return all.isEmpty() ? "(none is configured)" : ShortText.of(String.join(", ", all), 300);
+    return all.isEmpty()
+        ? Text.of("target.none-configured")
+        : Text.literal(ShortText.of(String.join(", ", all), 300));
   }
 
   private static Target none(RunbookDefinition runbook, Optional<String> name) {
     if (name.isPresent()) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,
-          Text.of("runbook-no-target", runbook.id(), Bounded.line(name.get(), 100)));
+          Text.of("target.not-taken", runbook.id(), Bounded.line(name.get(), 100)));
     }
     return Target.none();
   }
 
-  private static <T> T configured(SortedMap<String, T> all, String kind, Optional<String> name) {
+  private static <T> T configured(SortedMap<String, T> all, Text kind, Optional<String> name) {
     if (name.isEmpty()) {
       return only(all.values())
           .orElseThrow(
               () ->
                   new RunbookException(
                       RunbookError.PARAMETER_INVALID,
-                      "no target is named; expected one of the configured "
-                          + kind
-                          + "s: "
-                          + names(all)));
+                      Text.of("target.not-named", kind, names(all))));
     }
     T found = all.get(name.get());
     if (found == null) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,
-          "no "
-              + kind
-              + " \""
-              + Bounded.line(name.get(), 100)
-              + "\" is configured; expected one of: "
-              + names(all));
+          Text.of("target.not-configured", kind, Bounded.line(name.get(), 100), names(all)));
     }
     return found;
   }
@@ -141,9 +137,9 @@ public final class ConfiguredTargets {
     return all.size() == 1 ? Optional.of(all.iterator().next()) : Optional.empty();
   }
 
-  private static String names(SortedMap<String, ?> all) {
+  private static Text names(SortedMap<String, ?> all) {
     return all.isEmpty()
-        ? "(none is configured)"
-        : ShortText.of(String.join(", ", all.keySet()), 300);
+        ? Text.of("target.none-configured")
+        : Text.literal(ShortText.of(String.join(", ", all.keySet()), 300));
   }
 }

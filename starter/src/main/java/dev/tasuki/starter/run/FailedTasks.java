@@ -2,6 +2,8 @@ package dev.tasuki.starter.run;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionDescription;
@@ -66,17 +68,14 @@ record FailedTasks(WorkflowClient client) {
       return Optional.of(unreadable);
     }
     return TemporalFailures.reported(failure)
-        .map(known -> stalled(known.error(), since, String.valueOf(known.getMessage())))
+        .map(known -> stalled(known.error(), since, CauseText.message(known)))
         .or(
             () ->
                 Optional.of(stalled(RunbookError.TASK_FAILS, since, TemporalFailures.text(failure)))
                     .filter(_ -> lasting));
   }
 
-  private static RunbookException stalled(RunbookError error, Instant since, String cause) {
-    return new RunbookException(
-        error,
-        "it has not gone on since %s, and goes on by itself once the cause is fixed. A worker reported: %s"
-            .formatted(since, cause));
+  private static RunbookException stalled(RunbookError error, Instant since, Text cause) {
+    return new RunbookException(error, Text.of("run.stalled", since, cause));
   }
 }

@@ -24,7 +24,7 @@ public final class FilledIn {
     int length = Json.write(request.fields()).length();
     if (length > LONGEST) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG, Text.of("fields-have-characters", length, LONGEST));
+          RunbookError.USAGE_WRONG, Text.of("form.too-large", length, LONGEST));
     }
     if (request.wayOn() != WayOn.RETRY || request.fields().isEmpty()) {
       return request.fields();

@@ -24,13 +24,11 @@ import java.util.stream.Stream;
 record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
   private static final int LONGEST_LIST = 500;
 
-  RunView ended(RunState state, Instant at, String how) {
+  RunView ended(RunState state, Instant at, Text how) {
     List<Change> changes = last.changes().stream().map(this::change).toList();
-    Text wrong = wrong(Text.unkeyed(how), changes);
-    Text now = Text.of("now.ended", state.word(), Text.unkeyed(how));
-    List<Text> notes =
-        Stream.concat(journal.notes().stream().map(Text::unkeyed), last.noteTexts().stream())
-            .toList();
+    Text wrong = wrong(how, changes);
+    Text now = Text.of("now.ended", state.word(), how);
+    List<Text> notes = Stream.concat(journal.notes().stream(), last.noteTexts().stream()).toList();
     return new RunView(
         last.id(),
         last.firstRunId(),
@@ -92,8 +90,8 @@ record InterruptedRun(RunView last, JournaledAttempts.Found journal) {
             .filter(change -> change.cleanUp().filter(CleanUp::done).isEmpty())
             .toList();
     List<Text> parts = new ArrayList<>(List.of(how));
-    paths(left, true).ifPresent(paths -> parts.add(Text.of("left", paths)));
-    paths(left, false).ifPresent(paths -> parts.add(Text.of("unknown", paths)));
+    paths(left, true).ifPresent(paths -> parts.add(Text.of("ending.left-changed", paths)));
+    paths(left, false).ifPresent(paths -> parts.add(Text.of("ending.unknown-changes", paths)));
     if (!last.wrong().isEmpty()) {
       parts.add(last.wrongText());
     }

@@ -6,6 +6,7 @@ import dev.tasuki.journal.chain.JournalSegment;
 import dev.tasuki.journal.chain.JournalStore;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.time.Duration;
@@ -43,8 +44,8 @@ public record JournaledAttempts(Optional<Supplier<JournalStore>> store) {
    *
    * @param changed paths of the steps whose last attempt is recorded to have changed its target
    */
-  record Found(Set<String> changed, List<String> notes) {
-    static Found only(String note) {
+  record Found(Set<String> changed, List<Text> notes) {
+    static Found only(Text note) {
       return new Found(Set.of(), List.of(note));
     }
   }
@@ -72,10 +73,8 @@ public record JournaledAttempts(Optional<Supplier<JournalStore>> store) {
     }
   }
 
-  private static Found unread(String why) {
-    return Found.only(
-        "The journal may know more about the unknown changes, and could not be read: %s"
-            .formatted(why));
+  private static Found unread(Text why) {
+    return Found.only(Text.of("journal.attempts-unread", why));
   }
 
   private Found search(RunView run, Instant closed, List<String> paths) throws IOException {
@@ -94,18 +93,22 @@ public record JournaledAttempts(Optional<Supplier<JournalStore>> store) {
       rows.filter(row -> row.run().equals(run.id()) && paths.contains(row.step()))
           .forEachOrdered(row -> last.put(row.step(), row));
       Set<String> changed = new TreeSet<>();
-      List<String> notes = new ArrayList<>();
+      List<Text> notes = new ArrayList<>();
       for (JournalRow row : last.values()) {
         if (isChange(opened, row)) {
           changed.add(row.step());
         }
         notes.add(
-            "The journal's last entry about %s is number %d (%s): %s"
-                .formatted(row.step(), row.number(), row.kind(), Bounded.line(row.text(), 300)));
+            Text.of(
+                "journal.last-entry",
+                row.step(),
+                row.number(),
+                row.kind(),
+                Bounded.line(row.text(), 300)));
       }
       if (notes.size() > MOST_NOTES) {
         notes.subList(MOST_NOTES, notes.size()).clear();
-        notes.add("The journal has more: tasuki audit --run %s".formatted(run.id()));
+        notes.add(Text.of("journal.has-more", run.id()));
       }
       return new Found(changed, notes);
     }

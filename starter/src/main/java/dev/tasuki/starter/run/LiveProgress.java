@@ -1,6 +1,7 @@
 package dev.tasuki.starter.run;
 
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
@@ -28,7 +29,7 @@ final class LiveProgress {
     List<StepView> steps = new ArrayList<>(view.steps());
     Text now = view.nowText();
     for (PendingActivityInfo activity : pending) {
-      Optional<Text> line = line(activity, data).map(Text::unkeyed);
+      Optional<Text> line = line(activity, data);
       for (int i = 0; line.isPresent() && i < steps.size(); i++) {
         StepView step = steps.get(i);
         if (step.state() == StepState.RUNNING
@@ -41,16 +42,14 @@ final class LiveProgress {
     return view.withProgress(now, steps);
   }
 
-  private static Optional<String> line(PendingActivityInfo activity, DataConverter data) {
+  private static Optional<Text> line(PendingActivityInfo activity, DataConverter data) {
     if (!activity.hasHeartbeatDetails()) {
       return Optional.empty();
     }
     try {
       Map<?, ?> details =
           data.fromPayloads(0, Optional.of(activity.getHeartbeatDetails()), Map.class, Map.class);
-      return details.get("line") instanceof String line && !line.isBlank()
-          ? Optional.of(Bounded.line(line, LONGEST))
-          : Optional.empty();
+      return LiveLine.in(details).map(line -> Bounded.line(line, LONGEST));
     } catch (DataConverterException | RunbookException e) {
       // Some other kind of activity, or more than a line: what it says of itself is not for users.
       return Optional.empty();

@@ -66,8 +66,7 @@ public final class RunOccasions {
       throw new RunbookException(RunbookError.INCIDENT_REFUSED, Text.of("incident.signed"));
     }
     if (drill && !incident.opening().drill()) {
-      throw new RunbookException(
-          RunbookError.INCIDENT_REFUSED, Text.of("the-incident-is-real-so-none-of-its-runs"));
+      throw new RunbookException(RunbookError.INCIDENT_REFUSED, Text.of("incident.not-a-drill"));
     }
     names.checkForDrill(incident.opening(), target);
     return Optional.of(

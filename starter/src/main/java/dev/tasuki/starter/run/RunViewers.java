@@ -124,10 +124,10 @@ public final class RunViewers {
   public Answer answer(Person person, Supplier<Answer> order) {
     try {
       Answer answer = order.get();
-      return new Answer(answer.counted(), text(person, answer.message()));
+      return new Answer(answer.counted(), text(person, answer.messageText()));
     } catch (RunbookException e) {
-      String shown = text(person, e.text().english());
-      throw shown.equals(e.text().english()) ? e : new RunbookException(e.error(), shown, e);
+      Text shown = text(person, e.text());
+      throw shown.equals(e.text()) ? e : new RunbookException(e.error(), shown, e);
     }
   }
 
@@ -153,6 +153,11 @@ public final class RunViewers {
     return Stream.of(SwitchesWorkflow.TYPE, LockWorkflow.TYPE, BreakerWorkflow.TYPE)
             .noneMatch(workflow::startsWith)
         || text(person, value).equals(value);
+  }
+
+  private Text text(Person person, Text text) {
+    Predicate<String> visible = viewing(person, text.english());
+    return text.rewritten(data -> text(visible, data));
   }
 
   private String text(Person person, String text) {

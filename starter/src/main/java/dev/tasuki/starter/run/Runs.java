@@ -322,11 +322,7 @@ public final class Runs {
         throw e;
       }
       throw new RunbookException(
-          RunbookError.NO_WORKER,
-          "no worker answers for this run; Temporal says: "
-              + index.known(id)
-              + ". See that a worker runs, then ask again",
-          e);
+          RunbookError.NO_WORKER, Text.of("no-worker.run-with-state", index.known(id)), e);
     }
     allowances.checkView(person, view.runbook(), view.target());
     boolean commanderAsked =

@@ -25,7 +25,8 @@ record StartRequests(
 
   RunStart allowed(Person person, StartRequest request, Optional<String> requestId) {
     if (person.groups().isEmpty() && !Allowances.isClient(person)) {
-      throw new RunbookException(RunbookError.NOT_ALLOWED, Text.of("no-group-only", person.name()));
+      throw new RunbookException(
+          RunbookError.NOT_ALLOWED, Text.of("start.no-group", person.name()));
     }
     StartableRunbook named = runbooks.get(request.runbook());
     Mode mode = mode(request.mode());
@@ -63,7 +64,8 @@ record StartRequests(
     if (!shown.equals(loaded)) {
       throw new RunbookException(
           RunbookError.RUNBOOK_CHANGED,
-          Text.of("plan-you-saw", Bounded.line(shown, 80), runbook.definition().id(), loaded));
+          Text.of(
+              "start.plan-outdated", Bounded.line(shown, 80), runbook.definition().id(), loaded));
     }
   }
 
@@ -78,6 +80,6 @@ record StartRequests(
             () ->
                 new RunbookException(
                     RunbookError.USAGE_WRONG,
-                    Text.of("there-no-mode", Bounded.line(word.get(), 40))));
+                    Text.of("start.unknown-mode", Bounded.line(word.get(), 40))));
   }
 }

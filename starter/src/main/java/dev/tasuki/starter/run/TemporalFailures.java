@@ -37,12 +37,12 @@ public final class TemporalFailures {
     boolean timedOut = status(failure).equals(Optional.of(Status.Code.DEADLINE_EXCEEDED));
     return new RunbookException(
         RunbookError.TEMPORAL_UNREACHABLE,
-        Text.of(timedOut ? "temporal-timed-out" : "temporal-does-not"),
+        Text.of(timedOut ? "temporal.call-timed-out" : "temporal.not-answering"),
         failure);
   }
 
   /** A failure of a call that a worker answers. */
-  public static RunbookException ofWorker(RuntimeException failure, String run, String unanswered) {
+  public static RunbookException ofWorker(RuntimeException failure, String run, Text unanswered) {
     Optional<RunbookException> known = reported(failure).or(() -> ofCall(failure, run));
     return known.orElseGet(
         () ->
@@ -56,7 +56,7 @@ public final class TemporalFailures {
     for (Throwable at = failure; at != null; at = at.getCause()) {
       Matcher matcher = STORE.matcher(message(at));
       if (matcher.find()) {
-        String why = Bounded.line(matcher.group(2), LONGEST);
+        Text why = Text.unkeyed(Bounded.line(matcher.group(2), LONGEST));
         return RunbookError.byId(matcher.group(1))
             .map(error -> new RunbookException(error, why, failure));
       }
@@ -65,9 +65,9 @@ public final class TemporalFailures {
   }
 
   /** The deepest message of a failure that a history holds, as one bounded line. */
-  static String text(Throwable failure) {
+  static Text text(Throwable failure) {
     Throwable cause = failure.getCause();
-    return cause == null ? Bounded.line(message(failure), LONGEST) : text(cause);
+    return cause == null ? Text.unkeyed(Bounded.line(message(failure), LONGEST)) : text(cause);
   }
 
   private static String message(Throwable failure) {
@@ -115,10 +115,7 @@ public final class TemporalFailures {
       return Optional.of(
           new RunbookException(
               RunbookError.INTERNAL_ERROR,
-              "Temporal refused a call about run \""
-                  + Bounded.line(run, 200)
-                  + "\"; see the"
-                  + " starter's log",
+              Text.of("temporal.call-refused", Bounded.line(run, 200)),
               failure));
     }
     return Optional.empty();
@@ -126,7 +123,7 @@ public final class TemporalFailures {
 
   public static RunbookException unknownRun(String run) {
     return new RunbookException(
-        RunbookError.RUN_UNKNOWN, Text.of("no-run-expected", Bounded.line(run, 200)));
+        RunbookError.RUN_UNKNOWN, Text.of("run.unknown-id", Bounded.line(run, 200)));
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.tasuki.runs.view.ReviewView;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.starter.run.listing.ListedRun;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.lock.LockState;
 import dev.tasuki.workflows.lock.LockWorkflow;
 import dev.tasuki.workflows.review.ReviewWorkflow;
@@ -289,7 +290,7 @@ public final class TemporalRuns {
     try {
       return client.newUntypedWorkflowStub(id).query(RunOperations.VIEW, RunView.class);
     } catch (RuntimeException e) {
-      throw TemporalFailures.ofWorker(e, id, "no worker answers for this run");
+      throw TemporalFailures.ofWorker(e, id, Text.of("no-worker.run"));
     }
   }
 
@@ -299,8 +300,7 @@ public final class TemporalRuns {
     try {
       return client.newUntypedWorkflowStub(id).query(LockWorkflow.STATE, LockState.class);
     } catch (RuntimeException e) {
-      RunbookException failure =
-          TemporalFailures.ofWorker(e, id, "no worker answers for the lock \"" + key + "\"");
+      RunbookException failure = TemporalFailures.ofWorker(e, id, Text.of("no-worker.lock", key));
       if (failure.error() == RunbookError.RUN_UNKNOWN) {
         return LockState.free(key);
       }
@@ -313,7 +313,7 @@ public final class TemporalRuns {
     try {
       return client.newUntypedWorkflowStub(id).query(ReviewWorkflow.VIEW, ReviewView.class);
     } catch (RuntimeException e) {
-      throw TemporalFailures.ofWorker(e, id, "no worker answers for the review of this run");
+      throw TemporalFailures.ofWorker(e, id, Text.of("no-worker.review"));
     }
   }
 
@@ -335,27 +335,23 @@ public final class TemporalRuns {
   private static void acquire(Semaphore lane, String id) {
     try {
       if (!lane.tryAcquire(QUEUE.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new RunbookException(RunbookError.NO_WORKER, Text.of("too-many-people", id));
+        throw new RunbookException(RunbookError.NO_WORKER, Text.of("order.too-many", id));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RunbookException(
-          RunbookError.NO_WORKER, "the starter is being stopped; nothing was sent", e);
+      throw new RunbookException(RunbookError.NO_WORKER, Text.of("order.starter-stopping"), e);
     }
   }
 
   private Answer updateNow(String id, String name, String clickId, Object record) {
     return inTime(
         id,
-        "not confirmed: no worker answered within "
-            + patience.toSeconds()
-            + " s; it may still count. See that a worker runs, look at the run, and send the"
-            + " same click again: it counts once",
+        Text.of("order.unconfirmed", patience.toSeconds()),
         () -> send(id, name, clickId, record));
   }
 
   /** What a worker answers in time to something that is sent to a workflow. */
-  public <R> R inTime(String id, String unanswered, Callable<R> call) {
+  public <R> R inTime(String id, Text unanswered, Callable<R> call) {
     try {
       return within(patience, call);
     } catch (RuntimeException e) {
@@ -395,15 +391,13 @@ public final class TemporalRuns {
     return stub.startUpdate(options, record).getResult();
   }
 
-  private RunbookException failedUpdate(RuntimeException failure, String id, String unanswered) {
+  private RunbookException failedUpdate(RuntimeException failure, String id, Text unanswered) {
     RunbookException error = TemporalFailures.ofWorker(failure, id, unanswered);
     // A closed run and one that never was both answer NOT_FOUND to an update.
     if (error.error() == RunbookError.RUN_UNKNOWN
         && describe(id).getStatus() != WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING) {
       return new RunbookException(
-          RunbookError.QUESTION_CLOSED,
-          "the run is over; tasuki show " + id + " says how it ended",
-          failure);
+          RunbookError.QUESTION_CLOSED, Text.of("run.already-over", id), failure);
     }
     // The code stays: callers tell by it that what was sent may still count.
     return causeOf(error, id)
@@ -411,7 +405,7 @@ public final class TemporalRuns {
             cause ->
                 new RunbookException(
                     RunbookError.NO_WORKER,
-                    "not confirmed, and it may still count: %s".formatted(cause.getMessage()),
+                    Text.of("order.unconfirmed-because", CauseText.message(cause)),
                     failure))
         .orElse(error);
   }

@@ -112,7 +112,7 @@ public final class ScheduleKeeper {
             "",
             schedule.runbook(),
             Optional.of(refusal.error()),
-            why,
+            refusal.text(),
             "tasuki schedules"),
         List.of(schedule.id(), why));
   }

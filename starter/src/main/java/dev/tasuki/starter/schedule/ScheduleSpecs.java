@@ -1,5 +1,6 @@
 package dev.tasuki.starter.schedule;
 
+
 import com.google.protobuf.util.Durations;
 import dev.tasuki.runbook.definition.Schedule.Overlap;
 import dev.tasuki.runbook.trigger.CronFields;
@@ -25,7 +26,8 @@ import java.util.function.Function;
 
 /** A schedule in Temporal's terms. Its action has no input: it only wakes a starter. */
 final class ScheduleSpecs {
-  private static final String PAUSED_IN_RUNBOOK = "paused in the runbook";
+  /** The note that Temporal keeps with the schedule. */
+  static final String PAUSED_IN_RUNBOOK = "paused in the runbook";
 
   private ScheduleSpecs() {}
 

@@ -72,10 +72,12 @@ public final class Schedules {
     DescribeScheduleResponse there =
         temporal.describe(one.id()).orElseGet(DescribeScheduleResponse::getDefaultInstance);
     State state = state(one, there.getSchedule(), now);
-    String note =
-        one.refusal()
-            .map(why -> String.valueOf(why.getMessage()))
-            .orElse(state == State.PAUSED ? there.getSchedule().getState().getNotes() : "");
+    String paused = state == State.PAUSED ? there.getSchedule().getState().getNotes() : "";
+    Text pause =
+        paused.equals(ScheduleSpecs.PAUSED_IN_RUNBOOK)
+            ? Text.of("schedule.in-runbook")
+            : Text.literal(paused);
+    Text note = Bounded.line(one.refusal().map(RunbookException::text).orElse(pause), 500);
     return new ScheduleSummary(
         one.id().substring(WantedSchedule.PREFIX.length()),
         one.runbook(),
@@ -84,10 +86,11 @@ public final class Schedules {
         one.when().cron(),
         one.when().zone(),
         state,
-        Bounded.line(note, 500),
+        note.english(),
         one.times().next(now).filter(_ -> state == State.ACTIVE),
         there.getInfo().getOverlapSkipped(),
-        there.getInfo().getMissedCatchupWindow());
+        there.getInfo().getMissedCatchupWindow(),
+        note);
   }
 
   private static State state(WantedSchedule one, Schedule is, Instant now) {
@@ -131,10 +134,7 @@ public final class Schedules {
                   Map.of("schedule", one.id(), "reason", reason))
               .about("", one.runbook(), one.target(), ""));
       return new Answer(
-          true,
-          request.paused()
-              ? "The schedule is paused. A run that it has started goes on."
-              : "The schedule starts runs again from its next time on.");
+          true, request.paused() ? Text.of("schedule.paused") : Text.of("schedule.resumed"));
     } catch (RunbookException e) {
       audit.refused("schedule", person.name(), request.id(), e);
       throw e;

@@ -5,6 +5,7 @@ import dev.tasuki.configuration.TasukiConfiguration;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.schedule.v1.Schedule;
@@ -189,8 +190,7 @@ final class TemporalSchedules {
       }
       throw new RunbookException(
           RunbookError.TEMPORAL_UNREACHABLE,
-          "Temporal did not take a call about schedules (%s)"
-              .formatted(Bounded.line(String.valueOf(e.getMessage()), 300)),
+          Text.of("schedule.call", Bounded.line(String.valueOf(e.getMessage()), 300)),
           e);
     }
   }

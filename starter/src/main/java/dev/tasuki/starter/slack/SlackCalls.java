@@ -116,7 +116,7 @@ public final class SlackCalls implements AutoCloseable {
     } catch (SlackApiException e) {
       throw new Failed("HTTP " + e.getResponse().code());
     } catch (IOException | JsonParseException e) {
-      throw new Failed(CauseText.of(e));
+      throw new Failed(CauseText.of(e).english());
     }
   }
 

@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.slack.app.SlackApp;
 import dev.tasuki.starter.audit.Audit;
 import dev.tasuki.starter.text.BodyLimit;
+import dev.tasuki.values.message.Text;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
@@ -52,8 +53,7 @@ final class SlackRoutes {
             .orElseThrow(
                 () ->
                     new RunbookException(
-                        RunbookError.UNAUTHENTICATED,
-                        "no Slack is configured here; tasuki.yml needs slack"));
+                        RunbookError.UNAUTHENTICATED, Text.of("slack-request.unconfigured")));
     Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     request.getHeaders().forEach(headers::put);
     try {

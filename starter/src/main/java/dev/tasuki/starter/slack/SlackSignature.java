@@ -2,6 +2,7 @@ package dev.tasuki.starter.slack;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -55,11 +56,7 @@ public final class SlackSignature {
   public void verify(byte[] body, Optional<String> timestamp, Optional<String> signature) {
     Instant at = instantOf(timestamp);
     if (Duration.between(at, clock.instant()).abs().compareTo(WINDOW) > 0) {
-      throw refused(
-          "the request is of "
-              + at
-              + ", which is more than 5 minutes from now; if Slack sent it, check this machine's"
-              + " clock");
+      throw refused(Text.of("slack-request.old", at));
     }
     byte[] shown = signature.orElse("").getBytes(StandardCharsets.UTF_8);
     boolean signed = false;
@@ -68,10 +65,7 @@ public final class SlackSignature {
       signed |= MessageDigest.isEqual(expected, shown);
     }
     if (!signed) {
-      throw refused(
-          "the signature in "
-              + SIGNATURE
-              + " is not by a secret of slack.signing-secrets in tasuki.yml");
+      throw refused(Text.of("slack-request.bad-signature", SIGNATURE));
     }
   }
 
@@ -89,9 +83,7 @@ public final class SlackSignature {
   private static List<String> present(List<String> secrets) {
     if (secrets.isEmpty() || secrets.stream().anyMatch(String::isBlank)) {
       throw new RunbookException(
-          RunbookError.CONFIGURATION_INVALID,
-          "slack.signing-secrets in tasuki.yml names no secret, or an empty one; it takes the"
-              + " signing secret that Slack shows under the app's basic information");
+          RunbookError.CONFIGURATION_INVALID, Text.of("slack-request.no-secret"));
     }
     return secrets;
   }
@@ -100,10 +92,11 @@ public final class SlackSignature {
     return timestamp
         .filter(text -> text.matches("[0-9]{1,12}"))
         .map(text -> Instant.ofEpochSecond(Long.parseLong(text)))
-        .orElseThrow(() -> refused("the header " + TIMESTAMP + " is missing or no time"));
+        .orElseThrow(() -> refused(Text.of("slack-request.no-time", TIMESTAMP)));
   }
 
-  private static RunbookException refused(String why) {
-    return new RunbookException(RunbookError.UNAUTHENTICATED, why + "; nothing was changed");
+  private static RunbookException refused(Text why) {
+    return new RunbookException(
+        RunbookError.UNAUTHENTICATED, Text.of("slack-request.refused", why));
   }
 }

@@ -110,11 +110,11 @@ final class SlackSocket implements AutoCloseable {
       down = Optional.empty();
       return Optional.of(connection);
     } catch (IOException e) {
-      failed(SocketConnection.cause(e));
+      failed(SocketConnection.cause(e).english());
     } catch (SlackCalls.Failed | RunbookException e) {
       failed(String.valueOf(e.getMessage()));
     } catch (RuntimeException mayQuoteTheTicket) {
-      failed(CauseText.of(mayQuoteTheTicket));
+      failed(CauseText.of(mayQuoteTheTicket).english());
     }
     return Optional.empty();
   }

@@ -2,6 +2,7 @@ package dev.tasuki.starter.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.ProxyRefusal;
 import java.io.EOFException;
@@ -75,11 +76,11 @@ public final class SocketConnection implements AutoCloseable {
   }
 
   /** Why {@link #open} failed, in a few words. */
-  public static String cause(IOException failure) {
+  public static Text cause(IOException failure) {
     if (failure instanceof NoUpgrade refused) {
       return refused.status == ProxyRefusal.LOGIN_NEEDED
           ? CauseText.of(new ProxyRefusal(refused.status))
-          : "HTTP " + refused.status;
+          : Text.literal("HTTP " + refused.status);
     }
     return CauseText.of(failure);
   }

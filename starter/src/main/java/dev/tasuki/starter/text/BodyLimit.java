@@ -2,6 +2,7 @@ package dev.tasuki.starter.text;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 
 /** How large a request may be that is no group of alerts. */
 public final class BodyLimit {
@@ -22,8 +23,7 @@ public final class BodyLimit {
   /** Throws {@code BODY_TOO_LARGE}. */
   public static void checkSize(int bytes) {
     if (bytes > BYTES) {
-      throw new RunbookException(
-          RunbookError.BODY_TOO_LARGE, "the body is larger than 1 MiB; send less, or in parts");
+      throw new RunbookException(RunbookError.BODY_TOO_LARGE, Text.of("request.too-large"));
     }
   }
 }

@@ -22,6 +22,17 @@ public final class Bounded {
     return ShortText.of(line.toString().strip(), characters);
   }
 
+  /** The same in every language. */
+  public static Text line(Text text, int characters) {
+    return text.rewritten(Bounded::withSpaces).oneLine().cut(characters);
+  }
+
+  private static String withSpaces(String text) {
+    StringBuilder line = new StringBuilder();
+    text.codePoints().forEach(point -> line.appendCodePoint(plain(point) ? point : ' '));
+    return line.toString();
+  }
+
   /**
    * The same for what somebody typed and Tasuki keeps: it is refused rather than cut.
    *
@@ -31,7 +42,8 @@ public final class Bounded {
   public static String whole(String field, String text, int characters) {
     if (text.length() > characters) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG, Text.of("field-too-long", field, text.length(), characters));
+          RunbookError.USAGE_WRONG,
+          Text.of("request.field-too-long", field, text.length(), characters));
     }
     return line(text, characters);
   }

@@ -744,6 +744,7 @@ components:
         code: { type: string, pattern: "^TSK[0-9]{3}$" }
         differences: { type: array, description: "What differs between the approval request that was answered and the open one.", items: { type: string } }
         differenceTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
+        detailText: { $ref: "#/components/schemas/Text" }
     RunState: { type: string, enum: [running, waiting, held, paused, undoing, done, no-action, handed-over, refused, failed, denied, aborted, terminated, timed-out] }
     SwitchRequest:
       type: object
@@ -812,6 +813,7 @@ components:
         score: { type: object, additionalProperties: true, description: "The total, and the items." }
         left: { type: array, items: { type: string }, description: "What could not be rolled back." }
         over: { type: boolean }
+        leftTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
     SwitchesAnswer:
       type: object
       properties:
@@ -937,6 +939,7 @@ components:
               expires: { type: string, format: duration }
               forms: { type: array, items: { type: string } }
               nobody: { type: string, description: "Why nobody may approve it." }
+              nobodyText: { $ref: "#/components/schemas/Text" }
         open: { type: array, description: "Other open runs on the same target.", items: { type: string } }
         settings:
           type: array
@@ -1319,6 +1322,7 @@ components:
         next: { type: string, format: date-time }
         skipped: { type: integer }
         missed: { type: integer }
+        noteText: { $ref: "#/components/schemas/Text" }
     ScheduleRequest:
       type: object
       additionalProperties: false
@@ -1463,6 +1467,7 @@ components:
       properties:
         counted: { type: boolean }
         message: { type: string }
+        messageText: { $ref: "#/components/schemas/Text" }
     AlertEntry:
       type: object
       required: [what, count, first, last, message]
@@ -1472,6 +1477,7 @@ components:
         first: { type: string, format: date-time }
         last: { type: string, format: date-time }
         message: { type: string }
+        messageText: { $ref: "#/components/schemas/Text" }
     AlertCase:
       type: object
       properties:
@@ -1557,6 +1563,7 @@ components:
               from: { type: string, format: date-time }
               until: { type: string, format: date-time }
         problems: { type: array, items: { type: string } }
+        problemTexts: { type: array, items: { $ref: "#/components/schemas/Text" } }
     SignInLink:
       type: object
       properties:

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.tasuki.protocol.api.AlertEntry;
 import dev.tasuki.runs.payload.PayloadFolder;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,13 +25,13 @@ final class RecentAlertsTest {
     Files.writeString(Files.createDirectory(folder.resolve("alerts")).resolve("torn.json"), "[{}]");
     try (RecentAlerts earlier =
         new RecentAlerts(Optional.of(new PayloadFolder(folder)), Clock.systemUTC())) {
-      IntStream.range(0, 2_500).forEach(i -> earlier.add(named("a" + i), 1, "old"));
+      IntStream.range(0, 2_500).forEach(i -> earlier.add(named("a" + i), 1, Text.literal("old")));
     }
     try (RecentAlerts later =
         new RecentAlerts(
             Optional.of(new PayloadFolder(folder)),
             Clock.offset(Clock.systemUTC(), Duration.ofDays(1)))) {
-      later.add(named("a2400"), 2, "new");
+      later.add(named("a2400"), 2, Text.literal("new"));
       assertThat(later.list())
           .hasSize(RecentAlerts.MOST)
           .first()

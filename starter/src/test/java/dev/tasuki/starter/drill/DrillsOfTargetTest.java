@@ -14,6 +14,7 @@ import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.starter.drill.DrillWorkflow.Done;
 import dev.tasuki.starter.drill.DrillWorkflow.Step;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.payload.TasukiData;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
@@ -129,7 +130,7 @@ class DrillsOfTargetTest {
     play("one");
     var _ = after(5);
     workflow.abort("ＨＩＭＡＷＡＲＩ", "ben");
-    assertThat(after(5).getFirst().ending()).contains(new Ending(Why.ABORTED, "ben"));
+    assertThat(after(5).getFirst().ending()).contains(new Ending(Why.ABORTED, Text.literal("ben")));
     assertThat(steps.done).doesNotContain("inject 3").endsWith("undo made-0");
     play("two");
     assertThat(after(20))
@@ -186,7 +187,8 @@ class DrillsOfTargetTest {
   void afterAnInjectThatFailsTheEarlierFaultsArePutBack() {
     steps.failing.set(1);
     play("one");
-    assertThat(after(20).getFirst().ending()).contains(new Ending(Why.INJECT_FAILED, "no"));
+    assertThat(after(20).getFirst().ending())
+        .contains(new Ending(Why.INJECT_FAILED, Text.literal("no")));
     assertThat(steps.done).containsExactly("inject 0", "inject 1", "undo made-0");
   }
 
@@ -216,7 +218,7 @@ class DrillsOfTargetTest {
       return did(
           "inject " + step.inject(),
           step.inject() == failing.get()
-              ? Done.ends(Why.INJECT_FAILED, "no")
+              ? Done.ends(Why.INJECT_FAILED, Text.literal("no"))
               : Done.made("made-" + step.inject()));
     }
 
@@ -243,7 +245,7 @@ class DrillsOfTargetTest {
 
     @Override
     public Done undo(Step step, String run) {
-      return did("undo " + run, Done.left(List.of(run + " stands")));
+      return did("undo " + run, Done.left(List.of(Text.literal(run + " stands"))));
     }
 
     @Override

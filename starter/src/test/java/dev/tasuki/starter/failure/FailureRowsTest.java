@@ -216,7 +216,8 @@ class FailureRowsTest {
             List.of(),
             Optional.empty(),
             List.of(),
-            Optional.empty());
+            Optional.empty(),
+            Text.EMPTY);
     PlanAnswer.Change change =
         new PlanAnswer.Change(
             "drain",

@@ -58,8 +58,8 @@ class InterruptedRunTest {
             List.of());
 
     RunView ended =
-        new InterruptedRun(last, JournaledAttempts.Found.only("none"))
-            .ended(RunState.ABORTED, Instant.EPOCH, "terminated");
+        new InterruptedRun(last, JournaledAttempts.Found.only(Text.literal("none")))
+            .ended(RunState.ABORTED, Instant.EPOCH, Text.literal("terminated"));
 
     assertThat(ended.triage()).contains(triage);
     assertThat(ended.parametersForExecution()).containsOnlyKeys("node");

@@ -25,7 +25,8 @@ final class TemporalFailuresTest {
   @Test
   void aLineOfARefusalIsNeitherSplitNorTranslatedInsideItsValue() {
     String value = "Denied.\n- is: if the cost goes on.";
-    Text sent = Text.join("\n", Text.of("decision-about-another"), Text.of("was", value));
+    Text sent =
+        Text.join("\n", Text.of("decision.other-request"), Text.of("difference.was", value));
     assertThat(lines(sent.english(), sent))
         .extracting(line -> line.in(Locale.JAPANESE))
         .containsExactly("現在の承認依頼とは別の内容に対する判断です", "変更前: " + value);

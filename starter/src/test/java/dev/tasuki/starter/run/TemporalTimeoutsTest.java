@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchRuntimeException;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
@@ -123,7 +124,7 @@ final class TemporalTimeoutsTest {
   @Test
   void aQueryThatNoWorkerAnswersIsNotSentAgain() {
     RuntimeException failure = catchRuntimeException(() -> run.query("view", String.class));
-    assertThat(TemporalFailures.ofWorker(failure, "run", "no worker").error())
+    assertThat(TemporalFailures.ofWorker(failure, "run", Text.literal("no worker")).error())
         .isEqualTo(RunbookError.NO_WORKER);
     assertThat(received).hasSizeLessThan(2);
   }

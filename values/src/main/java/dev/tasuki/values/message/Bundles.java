@@ -4,10 +4,13 @@ import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -43,7 +46,10 @@ final class Bundles {
           "steps",
           "temporal");
 
-  /** Whole sentences, which {@link Sentences} matches too. */
+  /**
+   * Whole sentences that earlier releases stored as English, so {@link Sentences} matches them too.
+   * Before you reword one, copy it to {@code released}.
+   */
   static final List<String> MATCHED =
       List.of(
           "sentences",
@@ -71,14 +77,16 @@ final class Bundles {
           "drills",
           "catalogue",
           "oncall",
-          "operations");
+          "released");
 
   /** Parts of sentences, which it matches inside of others. */
-  static final List<String> MATCHED_PARTS = List.of("phrases");
+  static final List<String> MATCHED_PARTS = List.of("phrases", "released-parts");
 
-  /** Found by key only. New sentences go here. */
+  /** Found by key only. */
   private static final List<String> KEYED =
       List.of(
+          "api",
+          "values",
           "aws-causes",
           "aws-side",
           "capacity",
@@ -103,7 +111,21 @@ final class Bundles {
   private static final Language ENGLISH = new Language("_en.properties");
   private static final Language JAPANESE = new Language("_ja.properties");
 
+  private static final Supplier<Map<String, String>> CATALOGUE =
+      Suppliers.memoize(Bundles::catalogueKeys);
+
   private Bundles() {}
+
+  static Optional<String> keyInCatalogue(String english) {
+    return Optional.ofNullable(CATALOGUE.get().get(english));
+  }
+
+  private static Map<String, String> catalogueKeys() {
+    Properties all = read(Bundles.class, FOLDER + "catalogue_en.properties");
+    Map<String, String> keys = new HashMap<>();
+    new TreeSet<>(all.stringPropertyNames()).forEach(key -> keys.put(all.getProperty(key), key));
+    return keys;
+  }
 
   static boolean isJapanese(Locale language) {
     return language.getLanguage().equals("ja");

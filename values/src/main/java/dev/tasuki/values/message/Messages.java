@@ -4,13 +4,14 @@ import java.text.MessageFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The texts of one package, in one language.
  *
- * <p>A text is a {@link MessageFormat} pattern; its arguments are data and are inserted as they
- * are.
+ * <p>A text is a {@link MessageFormat} pattern; an argument that is a {@link Text} is rendered in
+ * the same language, and any other is inserted as it is.
  */
 public final class Messages {
   private final ResourceBundle bundle;
@@ -42,7 +43,11 @@ public final class Messages {
     // Most texts are plain, and parsing a pattern costs more than all the rest.
     return pattern.indexOf('{') < 0 && pattern.indexOf('\'') < 0
         ? pattern
-        : new MessageFormat(pattern, bundle.getLocale()).format(arguments);
+        : new MessageFormat(pattern, bundle.getLocale())
+            .format(
+                Stream.of(arguments)
+                    .map(one -> one instanceof Text text ? text.in(language()) : one)
+                    .toArray());
   }
 
   /** Whether the package has a text of this key. */

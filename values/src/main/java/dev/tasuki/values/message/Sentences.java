@@ -1,15 +1,13 @@
 package dev.tasuki.values.message;
 
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
  * Translates finished English by matching it against known sentences. One that is not known stays
  * as it is.
  *
- * <p>Frozen: it serves old histories, the English of action contracts, and exceptions that have no
- * key yet. It can mistake data for words, so never give it an author's text. New texts are a {@link
- * Text}.
+ * <p>It serves what was stored without a key: the histories of earlier releases, and the messages
+ * of Temporal's own failures. It can mistake data for words, so never give it an author's text.
  */
 public final class Sentences {
   private Sentences() {}
@@ -38,10 +36,7 @@ public final class Sentences {
     static final KnownSentences KNOWN =
         KnownSentences.of(
             Sentences.class,
-            // Old histories have sentences that were reworded since.
-            Stream.concat(Bundles.MATCHED.stream(), Stream.of("released"))
-                .map(Bundles.FOLDER::concat)
-                .toList(),
+            Bundles.MATCHED.stream().map(Bundles.FOLDER::concat).toList(),
             Bundles.MATCHED_PARTS.stream().map(Bundles.FOLDER::concat).toList(),
             KnownSentences.Semicolons.MAY_BE_DATA);
 

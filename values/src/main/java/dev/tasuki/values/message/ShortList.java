@@ -16,7 +16,8 @@ public final class ShortList {
   public static List<Text> ofTexts(List<Text> all, int most) {
     return all.size() <= most
         ? all
-        : Stream.concat(all.stream().limit(most), Stream.of(Text.of("more", all.size() - most)))
+        : Stream.concat(
+                all.stream().limit(most), Stream.of(Text.of("list.and-more", all.size() - most)))
             .toList();
   }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * Text.of("drain.of", 3, "shop/api")   // drain.of=pods of {1}: {#0}
- * Text.of("none", Text.of("gone", pod)) // an argument may be a Text
+ * Text.of("undo.none-because", Text.of("delete.already-gone", pod)) // an argument may be a Text
  * Text.literal(step.message())          // written by an author or another system
  * Text.join("; ", effects)
  * }</pre>
@@ -69,7 +69,7 @@ public final class Text {
                 () ->
                     new IllegalArgumentException(
                         "no text \"%s\" with %d arguments".formatted(key, parts.size())));
-    return new Text(form(key, parts), english);
+    return new Text(form(StoredKeys.storedName(key), parts), english);
   }
 
   /** What an author, a user or another system wrote. It is the same in every language. */
@@ -78,11 +78,20 @@ public final class Text {
   }
 
   /**
-   * Finished English of Tasuki, from an old history or from code that has no key for it yet. Only
-   * this kind is translated by matching ({@link Sentences}).
+   * English that was stored without its key, as earlier releases did. Only this kind is translated
+   * by matching ({@link Sentences}).
    */
   public static Text unkeyed(String english) {
     return english.isEmpty() ? EMPTY : new Text(List.of(TextForm.UNKEYED, english), english);
+  }
+
+  /**
+   * A summary, description or reason of an action contract. Contracts hold these as strings,
+   * because teams write their own and runs pin them. A shipped one has a key, which its exact
+   * wording finds.
+   */
+  public static Text ofContract(String english) {
+    return Bundles.keyInCatalogue(english).map(Text::of).orElseGet(() -> unkeyed(english));
   }
 
   /** A sentence of a table that has both languages itself. */
@@ -139,6 +148,11 @@ public final class Text {
     return sentences(List.of(this, next));
   }
 
+  /** The same, where there may be no other sentence. */
+  public Text then(Optional<Text> next) {
+    return next.isPresent() ? then(next.get()) : this;
+  }
+
   /** In English, as it was when the text was made. */
   public String english() {
     return english;
@@ -165,7 +179,7 @@ public final class Text {
    * what a text says asks this, and never reads its words.
    */
   public Optional<Text> argumentOf(String key, int index) {
-    return TextForm.argumentOf(form, key, index)
+    return TextForm.argumentOf(form, StoredKeys.storedName(key), index)
         .filter(found -> TextForm.english(found).isPresent())
         .map(Text::read);
   }
@@ -209,11 +223,16 @@ public final class Text {
     return form instanceof String;
   }
 
+  /** With all its data rewritten, for example to hide an id. The change must leave keys alone. */
+  public Text rewritten(UnaryOperator<String> change) {
+    return new Text(
+        TextForm.replace(form, inner -> inner instanceof String data ? change.apply(data) : inner),
+        change.apply(english));
+  }
+
   /** With spaces in place of line breaks and other control characters. */
   public Text oneLine() {
-    return new Text(
-        TextForm.replace(form, inner -> inner instanceof String data ? oneLine(data) : inner),
-        oneLine(english).strip());
+    return new Text(rewritten(data -> oneLine(data)).form, oneLine(english).strip());
   }
 
   private static String oneLine(String text) {

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * A {@link Text} as it is stored. A string is literal. A list is a key or one of the marks below,
- * and then its arguments, which are forms too: {@code ["none", ["gone", "shop/api-1"]]}.
+ * and then its arguments, which are forms too: {@code ["apply.makes", "Job/backup"]}.
  */
 final class TextForm {
   /** Finished English follows. */
@@ -50,7 +50,7 @@ final class TextForm {
       case TIME -> first.map(times);
       case TRANSLATED ->
           Bundles.isJapanese(language) ? arguments.stream().skip(1).findFirst() : first;
-      default -> Bundles.fill(key, arguments, language);
+      default -> Bundles.fill(StoredKeys.key(key), arguments, language);
     };
   }
 
@@ -81,7 +81,7 @@ final class TextForm {
       return form;
     }
     int first = JOINED.equals(list.getFirst()) ? 2 : 1;
-    String key = String.valueOf(list.get(first - 1));
+    String key = StoredKeys.key(String.valueOf(list.get(first - 1)));
     List<Object> edited = new ArrayList<>(list);
     for (int at = first; at < list.size(); at++) {
       edited.set(at, editor.edit(key, at - first, Text.read(list.get(at))).form());

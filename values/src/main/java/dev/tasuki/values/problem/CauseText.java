@@ -1,6 +1,6 @@
 package dev.tasuki.values.problem;
 
-import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -31,28 +31,50 @@ import javax.net.ssl.SSLException;
  */
 public final class CauseText {
   private static final int DEPTH = 12;
-  private static final String LATE = "no answer in time";
 
   private CauseText() {}
 
   /** By the deepest cause of a known type; if there is none, the name of the deepest type. */
-  public static String of(Throwable thrown) {
+  public static Text of(Throwable thrown) {
+    Optional<ProxyRefusal> refusal = ProxyRefusal.in(thrown);
+    if (refusal.isPresent()) {
+      return refusal.get().text();
+    }
+    if (isTimeout(thrown)) {
+      return Text.of("failure.timeout");
+    }
     List<Throwable> causes = deepestFirst(thrown);
-    return ProxyRefusal.in(thrown)
-        .map(Throwable::getMessage)
-        .or(() -> isTimeout(thrown) ? Optional.of(LATE) : Optional.empty())
-        .or(() -> causes.stream().flatMap(cause -> known(cause).stream()).findFirst())
-        .orElseGet(() -> causes.getFirst().getClass().getSimpleName());
+    return causes.stream()
+        .flatMap(cause -> known(cause).stream())
+        .findFirst()
+        .orElseGet(() -> Text.literal(causes.getFirst().getClass().getSimpleName()));
+  }
+
+  /** The whole message of an exception that is known to hold no secret. */
+  public static Text message(Throwable thrown) {
+    return thrown instanceof Explained ours
+        ? ours.text()
+        : systemReason(String.valueOf(thrown.getMessage()));
+  }
+
+  /** The JDK has no types for these reasons, only the operating system's words. */
+  private static Text systemReason(String reason) {
+    return switch (reason) {
+      case "No space left on device" -> Text.of("failure.no-space");
+      case "Read-only file system" -> Text.of("failure.read-only");
+      case "Disk quota exceeded" -> Text.of("failure.disk-quota");
+      default -> Text.literal(reason);
+    };
   }
 
   /**
    * The same where a file was read or written. There the JDK reports a full disk as a plain {@link
    * IOException}, whose message is the operating system's reason.
    */
-  public static String ofFile(Throwable thrown) {
+  public static Text ofFile(Throwable thrown) {
     Throwable root = deepestFirst(thrown).getFirst();
-    boolean plain = root.getClass() == IOException.class || root instanceof RunbookException;
-    return plain && root.getMessage() != null ? root.getMessage() : of(thrown);
+    boolean plain = root.getClass() == IOException.class || root instanceof Explained;
+    return plain && root.getMessage() != null ? message(root) : of(thrown);
   }
 
   static List<Throwable> deepestFirst(Throwable thrown) {
@@ -81,20 +103,23 @@ public final class CauseText {
     };
   }
 
-  private static Optional<String> known(Throwable cause) {
+  private static Optional<Text> known(Throwable cause) {
     return Optional.ofNullable(
         switch (cause) {
-          case NoSuchFileException _ -> "no such file or folder";
-          case AccessDeniedException _ -> "permission denied";
-          case NotDirectoryException _, FileAlreadyExistsException _ -> "a file is in the way";
-          case FileSystemException system -> system.getReason();
-          case CharacterCodingException _ -> "the text is not valid UTF-8";
-          case UnknownHostException _, UnresolvedAddressException _ -> "the host name is not known";
-          case NoRouteToHostException _ -> "no route to the host";
-          case ConnectException _ -> "no connection could be made";
-          case CertificateException _ -> "the certificate is not trusted";
-          case SSLException _ -> "the TLS connection failed";
-          case SocketException _, EOFException _ -> "the connection was cut";
+          case NoSuchFileException _ -> Text.of("failure.no-file");
+          case AccessDeniedException _ -> Text.of("failure.permission-denied");
+          case NotDirectoryException _, FileAlreadyExistsException _ ->
+              Text.of("failure.file-in-the-way");
+          case FileSystemException system when system.getReason() != null ->
+              systemReason(system.getReason());
+          case CharacterCodingException _ -> Text.of("failure.not-utf8");
+          case UnknownHostException _, UnresolvedAddressException _ ->
+              Text.of("failure.unknown-host");
+          case NoRouteToHostException _ -> Text.of("failure.no-route");
+          case ConnectException _ -> Text.of("failure.no-connection");
+          case CertificateException _ -> Text.of("cause.certificate");
+          case SSLException _ -> Text.of("failure.tls");
+          case SocketException _, EOFException _ -> Text.of("failure.connection-cut");
           default -> null;
         });
   }

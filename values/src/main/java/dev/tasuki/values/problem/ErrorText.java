@@ -5,33 +5,37 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.KnownSentences;
 import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Locale;
 import java.util.MissingResourceException;
 import java.util.Optional;
 import java.util.ResourceBundle;
 
-/**
- * An error as a person reads it. Messages are written in English, where they happen. In Japanese a
- * known sentence is translated; before another one stands what the code means.
- */
+/** An error in the language of its reader. */
 public final class ErrorText {
   private static final String BUNDLE = "dev.tasuki.values.problem.meanings";
 
   private ErrorText() {}
 
-  /** The text of an exception; one that has only English is matched. */
   public static String of(RunbookException failure, Locale language) {
-    return failure.text().isUnkeyed()
-        ? of(failure.error(), failure.text().english(), language)
-        : failure.text().in(language);
+    return of(failure.error(), failure.text(), language);
   }
 
-  /** The message, in Japanese for {@code ja} with the meaning of its code. */
-  public static String of(RunbookError error, String message, Locale language) {
+  /** A message that has no Japanese is introduced by the meaning of its code. */
+  public static String of(RunbookError error, Text message, Locale language) {
     if (!language.getLanguage().equals("ja")) {
-      return message;
+      return message.english();
     }
+    if (message.isUnkeyed()) {
+      return matched(error, message.english(), language);
+    }
+    return message.isLiteral() ? introduced(error, message.english()) : message.in(language);
+  }
+
+  /** Earlier releases stored and sent only the English. */
+  private static String matched(RunbookError error, String message, Locale language) {
+
     if (Sentences.knows(message)) {
       return Sentences.in(message, language);
     }
@@ -41,6 +45,10 @@ public final class ErrorText {
         return known.get();
       }
     }
+    return introduced(error, message);
+  }
+
+  private static String introduced(RunbookError error, String message) {
     String meaning = meaning(error);
     return message.isBlank() ? meaning : meaning + " (" + message + ")";
   }
@@ -64,19 +72,14 @@ public final class ErrorText {
   private static final ResourceBundle.Control NO_FALLBACK =
       ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
 
-  /**
-   * The sentences of problems that histories and the API hold as English. Read when first needed.
-   */
+  /** The sentences of problems that earlier releases stored as English. Read when first needed. */
   private static final class Matched {
     private static final String TEXTS = "/dev/tasuki/texts/";
     static final KnownSentences SENTENCES =
         KnownSentences.of(
             ErrorText.class,
             List.of(TEXTS + "problem/errors"),
-            List.of(
-                TEXTS + "problem/error-parts",
-                TEXTS + "message/catalogue",
-                TEXTS + "message/operations"),
+            List.of(TEXTS + "problem/error-parts", TEXTS + "message/catalogue"),
             KnownSentences.Semicolons.END_SENTENCES);
 
     private Matched() {}

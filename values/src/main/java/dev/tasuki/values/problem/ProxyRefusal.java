@@ -1,5 +1,6 @@
 package dev.tasuki.values.problem;
 
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.Optional;
@@ -7,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A proxy did not let a request through, so nothing has reached the server. */
-public final class ProxyRefusal extends ConnectException {
+public final class ProxyRefusal extends ConnectException implements Explained {
   public static final int LOGIN_NEEDED = 407;
 
   private static final long serialVersionUID = 1L;
@@ -16,12 +17,24 @@ public final class ProxyRefusal extends ConnectException {
   private static final Pattern OF_LIBRARIES =
       Pattern.compile("(?:Tunnel failed, got|Unexpected response code for CONNECT): (\\d{3})");
 
+  private final transient Text text;
+
   public ProxyRefusal(int status) {
     // Some proxies answer a wrong password with 401.
-    super(
+    text =
         status == LOGIN_NEEDED || status == 401
-            ? "the proxy refused the login"
-            : "the proxy did not connect to it (HTTP %d)".formatted(status));
+            ? Text.of("proxy.login")
+            : Text.of("proxy.refused", status);
+  }
+
+  @Override
+  public Text text() {
+    return text;
+  }
+
+  @Override
+  public String getMessage() {
+    return text.english();
   }
 
   /** The refusal that an exception or one of its causes reports. */

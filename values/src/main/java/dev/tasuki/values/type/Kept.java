@@ -2,6 +2,7 @@ package dev.tasuki.values.type;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public final class Kept {
               .orElseThrow(
                   () ->
                       new RunbookException(
-                          RunbookError.EXPRESSION_INVALID, "a value of no known kind was kept"));
+                          RunbookError.EXPRESSION_INVALID, Text.of("value.kept-unknown")));
     };
   }
 

@@ -4,6 +4,7 @@ import com.google.common.primitives.UnsignedLong;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,14 +55,14 @@ public final class Values {
       }
       case ValueType.Structure structure when json instanceof Map<?, ?> entries ->
           structure(entries, structure);
-      case ValueType.Text text -> throw mismatch(json, "text");
-      case ValueType.Secret secret -> throw mismatch("…", "a reference to a secret");
-      case ValueType.Int whole -> throw mismatch(json, "a whole number");
-      case ValueType.Real real -> throw mismatch(json, "a number");
-      case ValueType.Bool bool -> throw mismatch(json, "true or false");
-      case ValueType.Listing list -> throw mismatch(json, "a list");
-      case ValueType.Mapping map -> throw mismatch(json, "a map");
-      case ValueType.Structure structure -> throw mismatch(json, structure.name());
+      case ValueType.Text text -> throw mismatch(json, Text.of("value.kind.text"));
+      case ValueType.Secret secret -> throw mismatch("…", Text.of("expected.secret.given"));
+      case ValueType.Int whole -> throw mismatch(json, Text.of("expected.whole"));
+      case ValueType.Real real -> throw mismatch(json, Text.of("expected.number"));
+      case ValueType.Bool bool -> throw mismatch(json, Text.of("expected.bool"));
+      case ValueType.Listing list -> throw mismatch(json, Text.of("yaml.kind.list"));
+      case ValueType.Mapping map -> throw mismatch(json, Text.of("value.kind.map"));
+      case ValueType.Structure structure -> throw mismatch(json, Text.literal(structure.name()));
     };
   }
 
@@ -79,7 +80,7 @@ public final class Values {
   }
 
   private static Object plain(Object json) {
-    return fromCel(json).orElseThrow(() -> mismatch(json, "a JSON value"));
+    return fromCel(json).orElseThrow(() -> mismatch(json, Text.of("expected.json")));
   }
 
   /**
@@ -187,7 +188,7 @@ public final class Values {
                       RunbookError.EXPRESSION_INVALID,
                       DurationText.complaint("the duration", bounded(text))));
     }
-    throw mismatch(value, "a duration such as \"90s\"");
+    throw mismatch(value, Text.of("value.expected-duration"));
   }
 
   private static Instant moment(Object value) {
@@ -198,20 +199,20 @@ public final class Values {
       try {
         return Instant.parse(text);
       } catch (DateTimeParseException e) {
-        throw mismatch(value, "a timestamp such as \"2026-11-22T09:00:00Z\"");
+        throw mismatch(value, Text.of("value.expected-timestamp"));
       }
     }
-    throw mismatch(value, "a timestamp such as \"2026-11-22T09:00:00Z\"");
+    throw mismatch(value, Text.of("value.expected-timestamp"));
   }
 
   private static boolean isWhole(Object json) {
     return json instanceof Long || json instanceof Integer || json instanceof Short;
   }
 
-  private static RunbookException mismatch(Object value, String expected) {
+  private static RunbookException mismatch(Object value, Text expected) {
     return new RunbookException(
         RunbookError.EXPRESSION_INVALID,
-        "\"%s\" is not %s".formatted(bounded(String.valueOf(value)), expected));
+        Text.of("value.mismatch", bounded(String.valueOf(value)), expected));
   }
 
   private static String bounded(String text) {

@@ -2,6 +2,7 @@ package dev.tasuki.values.yaml;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -45,7 +46,7 @@ public record SourceText(String file, String content) {
     } catch (NoSuchFileException e) {
       problems.add(unreadable(name, Text.of("file.not-found", name)));
     } catch (IOException e) {
-      problems.add(unreadable(name, Text.of("file.unreadable", name, e.getMessage())));
+      problems.add(unreadable(name, Text.of("file.unreadable", name, CauseText.message(e))));
     }
     return Optional.empty();
   }

@@ -2,6 +2,7 @@ package dev.tasuki.values.yaml;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.Problems;
@@ -48,7 +49,7 @@ public final class YamlReader {
           Problem.error(
               RunbookError.YAML_SYNTAX,
               Place.ofFile(source.file()),
-              Text.of("yaml.invalid", e.getMessage())));
+              Text.of("yaml.invalid", CauseText.message(e))));
     }
     return Optional.empty();
   }

@@ -8,6 +8,7 @@ import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
+import dev.tasuki.values.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,20 +45,33 @@ class TextKeysTest {
     assertThat(wrongCalls(sources())).isEmpty();
   }
 
-  /** The files of errors also have sentences that are only matched. */
+  /** The other files have the sentences of contracts and of old histories. */
   @Test
-  void everySentenceOfAProblemIsUsed() throws IOException {
+  void everySentenceIsUsed() throws IOException {
     Set<String> named = new HashSet<>();
     for (Path source : sources()) {
       KEY.matcher(Files.readString(source)).results().forEach(key -> named.add(key.group(1)));
     }
 
-    assertThat(files(BUNDLES.resolve("problem"), "_en.properties"))
-        .filteredOn(file -> !file.getFileName().toString().startsWith("error"))
+    assertThat(files(BUNDLES, "_en.properties"))
+        .filteredOn(file -> !file.getFileName().toString().matches("(error|released|catalogue).*"))
         .flatMap(file -> read(file).stringPropertyNames())
         .isNotEmpty()
         .filteredOn(key -> !named.contains(key))
         .isEmpty();
+  }
+
+  @Test
+  void aRenamedKeyIsStoredAndReadUnderItsReleasedName() throws IOException {
+    Text text = Text.of("undo.none-because", "it is gone");
+
+    assertThat(Json.write(text)).isEqualTo("[\"none\",\"it is gone\"]");
+    assertThat(Json.read(Json.write(text), Text.class).argumentOf("undo.none-because", 0))
+        .contains(Text.literal("it is gone"));
+    Properties renamed = read(BUNDLES.resolve("stored-keys.properties"));
+    assertThat(keys("_en.properties"))
+        .containsAll(renamed.stringPropertyNames())
+        .noneMatch(renamed::containsValue);
   }
 
   private static List<Path> sources() throws IOException {

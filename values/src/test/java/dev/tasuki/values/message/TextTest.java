@@ -21,7 +21,7 @@ class TextTest {
 
   @Test
   void aKeyIsRenderedInBothLanguagesWithTheTextsInIt() {
-    Text text = Text.of("none", Text.join("; ", Text.of("drain.evicts", 2), "{0} $1"));
+    Text text = Text.of("undo.none-because", Text.join("; ", Text.of("drain.evicts", 2), "{0} $1"));
     assertThat(text.english()).isEqualTo("none: evicts 2 pods; {0} $1");
     assertThat(text.in(JAPANESE)).isEqualTo("なし: Pod 2 個を退避（evict）します; {0} $1");
   }
@@ -29,7 +29,8 @@ class TextTest {
   @Test
   void onlyUnkeyedEnglishIsMatched() {
     assertThat(Text.literal("evicts 2 pods").in(JAPANESE)).isEqualTo("evicts 2 pods");
-    assertThat(Text.of("none", "evicts 2 pods").in(JAPANESE)).isEqualTo("なし: evicts 2 pods");
+    assertThat(Text.of("undo.none-because", "evicts 2 pods").in(JAPANESE))
+        .isEqualTo("なし: evicts 2 pods");
     assertThat(Text.unkeyed("evicts 2 pods").in(JAPANESE)).startsWith("Pod 2 個");
   }
 
@@ -71,7 +72,7 @@ class TextTest {
   @Test
   void aCutTextIsShortInEveryLanguageAndWhereItIsStored() {
     Text many = Text.join("; ", Collections.nCopies(500, Text.literal("x".repeat(30))));
-    Text cut = Text.of("none", many).cut(100);
+    Text cut = Text.of("undo.none-because", many).cut(100);
     assertThat(cut.english()).hasSize(100).endsWith("…");
     assertThat(cut.in(JAPANESE)).startsWith("なし: xxx").endsWith("…").hasSizeLessThan(120);
     assertThat(Json.write(cut)).hasSizeLessThan(150);

@@ -27,7 +27,7 @@ final class CauseTextTest {
     assumeTrue(Files.isWritable(full));
     Throwable thrown =
         catchThrowable(() -> Files.write(full, new byte[1], StandardOpenOption.WRITE));
-    assertThat(CauseText.ofFile(new UncheckedIOException((IOException) thrown)))
+    assertThat(CauseText.ofFile(new UncheckedIOException((IOException) thrown)).english())
         .isEqualTo(thrown.getMessage())
         .doesNotContain("Exception");
   }
@@ -35,9 +35,11 @@ final class CauseTextTest {
   @Test
   void aMissingFolderAndAFileInItsPlaceAreToldApartWithoutTheirPaths() throws IOException {
     Path file = Files.writeString(folder.resolve("file"), "");
-    assertThat(CauseText.ofFile(catchThrowable(() -> Files.readString(folder.resolve("no/file")))))
+    assertThat(
+            CauseText.ofFile(catchThrowable(() -> Files.readString(folder.resolve("no/file"))))
+                .english())
         .isEqualTo("no such file or folder");
-    assertThat(CauseText.ofFile(catchThrowable(() -> Files.createDirectories(file))))
+    assertThat(CauseText.ofFile(catchThrowable(() -> Files.createDirectories(file))).english())
         .isEqualTo("a file is in the way");
   }
 
@@ -47,7 +49,7 @@ final class CauseTextTest {
     closed.close();
     Throwable refused =
         catchThrowable(() -> new Socket(closed.getInetAddress(), closed.getLocalPort()).close());
-    assertThat(CauseText.of(new IllegalStateException("https://host/s3cr3t", refused)))
+    assertThat(CauseText.of(new IllegalStateException("https://host/s3cr3t", refused)).english())
         .isEqualTo("no connection could be made");
   }
 
@@ -55,8 +57,8 @@ final class CauseTextTest {
   void whatAParserOrAClientQuotesIsNotRepeated() {
     Throwable unparsed = catchThrowable(() -> Json.mapper().readTree("{\"token\": s3cr3t}"));
     assertThat(unparsed).hasMessageContaining("s3cr3t");
-    assertThat(CauseText.ofFile(unparsed)).doesNotContain("s3cr3t");
-    assertThat(CauseText.of(new IOException("500 for https://host/s3cr3t")))
+    assertThat(CauseText.ofFile(unparsed).english()).doesNotContain("s3cr3t");
+    assertThat(CauseText.of(new IOException("500 for https://host/s3cr3t")).english())
         .doesNotContain("s3cr3t");
   }
 
@@ -64,7 +66,8 @@ final class CauseTextTest {
   void aConnectionThatTheJdkGaveUpOnIsATimeoutAndARefusedOneIsNot() {
     IOException late = new HttpConnectTimeoutException("HTTP connect timed out");
     late.initCause(new ConnectException("HTTP connect timed out"));
-    assertThat(CauseText.of(new IllegalStateException(late))).isEqualTo("no answer in time");
+    assertThat(CauseText.of(new IllegalStateException(late)).english())
+        .isEqualTo("no answer in time");
     assertThat(CauseText.isTimeout(new ConnectException("Connection timed out"))).isTrue();
     assertThat(CauseText.isTimeout(new ConnectException("Connection refused"))).isFalse();
   }

@@ -24,9 +24,9 @@ class ErrorTextTest {
 
   @Test
   void inJapaneseTheMeaningStandsBeforeTheMessageAndInEnglishTheMessageAlone() {
-    assertThat(ErrorText.of(RunbookError.NOT_APPROVER, "ask @sre", Locale.JAPANESE))
+    assertThat(ErrorText.of(RunbookError.NOT_APPROVER, Text.literal("ask @sre"), Locale.JAPANESE))
         .isEqualTo("判断できるグループのどれにも入っていません。 (ask @sre)");
-    assertThat(ErrorText.of(RunbookError.NOT_APPROVER, "ask @sre", Locale.ENGLISH))
+    assertThat(ErrorText.of(RunbookError.NOT_APPROVER, Text.literal("ask @sre"), Locale.ENGLISH))
         .isEqualTo("ask @sre");
   }
 
@@ -35,7 +35,8 @@ class ErrorTextTest {
     assertThat(
             ErrorText.of(
                 RunbookError.PARAMETER_INVALID,
-                "parameter pause is \"90\", expected a duration with its unit: \"90s\"",
+                Text.unkeyed(
+                    "parameter pause is \"90\", expected a duration with its unit: \"90s\""),
                 Locale.JAPANESE))
         .isEqualTo("パラメーター pause が「90」になっています。期待する値: 単位付きの時間（例: 90s）");
   }

@@ -22,7 +22,6 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.terminal.TerminalText;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.TerminalLanguage;
 import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.time.LoadAwareDeadline;
@@ -235,7 +234,7 @@ public final class DiagnoseApplication {
   private String refusal(UserKubeconfig kubeconfig, String namespace, KubernetesClientException e) {
     String context = kubeconfig.context();
     if (e.getCode() <= 0) {
-      String why = Sentences.in(CauseText.of(e), texts.language());
+      String why = CauseText.of(e).in(texts.language());
       return texts.text(
               CauseText.isTimeout(e) ? "timed-out" : "unreachable",
               kubeconfig.server(),

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.tasuki.diagnosis.snapshot.Snapshot;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -124,7 +123,7 @@ record SnapshotFile(Path file, Messages texts) {
   }
 
   private String cause(IOException e) {
-    return Sentences.in(CauseText.ofFile(e), texts.language());
+    return CauseText.ofFile(e).in(texts.language());
   }
 
   private DiagnoseFailure refused(String key, Object... arguments) {

@@ -173,7 +173,11 @@ public final class IncidentsOfRuns implements IncidentAccess {
         Optional<RunbookError> code =
             said.matches() ? RunbookError.byId(said.group(1)) : Optional.empty();
         if (code.isPresent()) {
-          return new RunbookException(code.get(), said.group(2));
+          Text sent =
+              refused.getDetails().getSize() == 0
+                  ? Text.EMPTY
+                  : refused.getDetails().get(Text.class);
+          return new RunbookException(code.get(), Text.beside(said.group(2), sent));
         }
       }
     }

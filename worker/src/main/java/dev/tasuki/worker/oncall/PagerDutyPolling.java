@@ -7,6 +7,8 @@ import dev.tasuki.configuration.reload.LiveSettings;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.oncall.OnCallBoard;
 import dev.tasuki.runs.oncall.PagerShifts;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.oncall.OnCallFollower;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,13 +92,16 @@ final class PagerDutyPolling implements AutoCloseable {
     try {
       return pagerDuty.read(schedule, now);
     } catch (SystemFailure | RunbookException e) {
-      String why = String.valueOf(e.getMessage());
+      Text why = CauseText.message(e);
       LOG.warn("the schedule {} cannot be read in PagerDuty: {}", schedule.id(), why);
       Optional<PagerShifts> before = board.pager(schedule.id());
       return new PagerShifts(
           schedule.id(),
           before.map(PagerShifts::entries).orElse(List.of()),
-          before.flatMap(PagerShifts::failure).or(() -> Optional.of(why)));
+          before
+              .filter(last -> last.failure().isPresent())
+              .map(PagerShifts::failureText)
+              .or(() -> Optional.of(why)));
     }
   }
 

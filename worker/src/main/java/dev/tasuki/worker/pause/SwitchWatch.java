@@ -157,12 +157,12 @@ public final class SwitchWatch implements Switches, AutoCloseable {
         revision,
         frozen,
         Text.of(
-            "freeze-holds-until",
+            "freeze.holds-until",
             freeze.name() + why,
-            lifted ? Text.of("lifted") : until,
+            lifted ? Text.of("freeze.until-lifted") : until,
             freeze.approvers().isEmpty()
-                ? Text.of("nobody-may-let")
-                : Text.of("may-let-pass", String.join(", ", freeze.approvers()))));
+                ? Text.of("freeze.nobody-passes")
+                : Text.of("freeze.who-passes", String.join(", ", freeze.approvers()))));
   }
 
   private Believed lookNow(long now) {

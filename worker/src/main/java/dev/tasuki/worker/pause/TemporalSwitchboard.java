@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.pause.recovery.SwitchesFollower;
 import dev.tasuki.workflows.pause.recovery.SwitchesRecovery;
 
@@ -23,7 +24,7 @@ public final class TemporalSwitchboard implements SwitchboardSource {
       throw e;
     } catch (RuntimeException e) {
       throw new RunbookException(
-          RunbookError.TEMPORAL_UNREACHABLE, Text.of("pauses-unread", e.getMessage()), e);
+          RunbookError.TEMPORAL_UNREACHABLE, Text.of("pause.unreadable", CauseText.message(e)), e);
     }
   }
 }

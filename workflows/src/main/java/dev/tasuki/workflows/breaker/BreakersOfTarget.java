@@ -19,7 +19,6 @@ import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.BreakerRecord;
 import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.breaker.BreakerState.Closed;
 import io.temporal.activity.ActivityOptions;
@@ -134,7 +133,7 @@ public final class BreakersOfTarget implements BreakerWorkflow {
 
   private void show() {
     List<String> lines = new ArrayList<>();
-    board.breakers().forEach(b -> lines.add("- " + Sentences.in(b.inWords(), messages.language())));
+    board.breakers().forEach(b -> lines.add("- " + b.inWords().in(messages.language())));
     board.starts().forEach(start -> lines.add(messages.text("started", start.run(), start.at())));
     Workflow.setCurrentDetails(
         lines.isEmpty() ? messages.text("nothing") : String.join("\n", lines));
@@ -145,7 +144,7 @@ public final class BreakersOfTarget implements BreakerWorkflow {
     if (!asks.target().equals(board.target()) || asks.asks().size() > MOST_ASKS) {
       throw refusal(
           RunbookError.USAGE_WRONG,
-          Text.of("alerts-about-are", asks.asks().size(), asks.target(), board.target()).english());
+          Text.of("breaker.invalid-request", asks.asks().size(), asks.target(), board.target()));
     }
   }
 
@@ -188,7 +187,7 @@ public final class BreakersOfTarget implements BreakerWorkflow {
   @Override
   public Answer close(Signed<BreakerRecord> signed) {
     BreakerRecord order = signed.body();
-    Optional<String> before = said(order);
+    Optional<Text> before = said(order);
     if (before.isPresent()) {
       return new Answer(false, before.get());
     }
@@ -196,10 +195,8 @@ public final class BreakersOfTarget implements BreakerWorkflow {
     allowed(() -> board.check(order, now()));
     board = board.closed(order.runbook());
     untold.removeIf(breaker -> breaker.runbook().equals(order.runbook()));
-    String message =
-        "Alerts start %s on %s again, and are counted anew. What was held back is started when its alert is sent again."
-            .formatted(order.runbook(), order.target());
-    closed.add(new Closed(order.clickId(), order.person().name(), message));
+    Text message = Text.of("breaker.closed", order.runbook(), order.target());
+    closed.add(new Closed(order.clickId(), order.person().name(), message.english(), message));
     if (closed.size() > CLICKS) {
       closed.removeFirst();
     }
@@ -207,12 +204,12 @@ public final class BreakersOfTarget implements BreakerWorkflow {
     return new Answer(true, message);
   }
 
-  private Optional<String> said(BreakerRecord order) {
+  private Optional<Text> said(BreakerRecord order) {
     return closed.stream()
         .filter(
             one ->
                 one.clickId().equals(order.clickId()) && one.person().equals(order.person().name()))
-        .map(Closed::message)
+        .map(Closed::messageText)
         .findFirst();
   }
 

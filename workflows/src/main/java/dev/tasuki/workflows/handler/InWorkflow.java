@@ -2,6 +2,7 @@ package dev.tasuki.workflows.handler;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.workflow.SignalExternalWorkflowException;
 import io.temporal.workflow.Workflow;
@@ -17,8 +18,8 @@ public final class InWorkflow {
   }
 
   /** The code stands in the message, where every release reads it. */
-  public static ApplicationFailure refusal(RunbookError code, String why, Object... details) {
-    return ApplicationFailure.newNonRetryableFailure(code.id() + ": " + why, code.id(), details);
+  public static ApplicationFailure refusal(RunbookError code, Text why) {
+    return ApplicationFailure.newNonRetryableFailure(code.id() + ": " + why, code.id(), why);
   }
 
   /** Runs a check, and fails the update where it refuses. The detail of the failure is its text. */
@@ -26,7 +27,7 @@ public final class InWorkflow {
     try {
       check.run();
     } catch (RunbookException e) {
-      throw refusal(e.error(), e.text().english(), e.text());
+      throw refusal(e.error(), e.text());
     }
   }
 

@@ -10,6 +10,7 @@ import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.HistoryKeys;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.payload.PayloadEncryption;
 import dev.tasuki.workflows.payload.TasukiData;
 import io.temporal.api.common.v1.Payload;
@@ -183,8 +184,7 @@ final class PayloadProofs {
     RunbookException refusal =
         new RunbookException(
             RunbookError.VALUE_UNPROVEN,
-            "\"%s\" does not count, since no history key proves it for this place; find out who writes to the Temporal namespace, and whether all starters and workers have keys.history"
-                .formatted(ShortText.of(what.replaceAll("[^ -~]", "?"), 120)));
+            Text.of("payload.unproven", ShortText.of(what.replaceAll("[^ -~]", "?"), 120)));
     if (!WorkflowUnsafe.isReplaying()) {
       refusals.accept(workflow, refusal);
     }

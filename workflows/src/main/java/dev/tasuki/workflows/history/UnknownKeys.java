@@ -2,6 +2,7 @@ package dev.tasuki.workflows.history;
 
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -43,9 +44,8 @@ final class UnknownKeys implements Checkup {
             met ->
                 Diagnosis.degraded(
                     part(),
-                    "a value in Temporal needs the history key \"%s\", which this process lacks, so its run cannot be read or go on here"
-                        .formatted(met.key()),
-                    "add the key to keys.history.known in tasuki.yml, and restart"))
+                    Text.of("history-key.unknown", met.key()).english(),
+                    Text.of("history-key.unknown.hint").english()))
         .toList();
   }
 }

@@ -1,10 +1,12 @@
 package dev.tasuki.workflows.history;
 
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.Explained;
 import io.temporal.common.converter.DataConverterException;
 
 /** A value that no starter or worker wrote for the place where it was found. */
-final class UnprovenValue extends DataConverterException {
+final class UnprovenValue extends DataConverterException implements Explained {
   private static final long serialVersionUID = 1L;
 
   private final RunbookException refusal;
@@ -16,5 +18,10 @@ final class UnprovenValue extends DataConverterException {
 
   RunbookException refusal() {
     return refusal;
+  }
+
+  @Override
+  public Text text() {
+    return refusal.text();
   }
 }

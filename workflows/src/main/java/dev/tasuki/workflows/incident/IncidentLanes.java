@@ -214,6 +214,7 @@ final class IncidentLanes {
       if (refusal(e).isEmpty() && !slow) {
         return false;
       }
+      // It has no key, because a replay must write the log that a signed report has the digest of.
       told =
           new IncidentTold(
               List.of(),

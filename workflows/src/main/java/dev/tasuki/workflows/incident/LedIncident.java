@@ -14,6 +14,8 @@ import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Person;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.incident.state.IncidentMachine;
 import dev.tasuki.workflows.incident.state.IncidentMemory;
 import io.temporal.worker.Worker;
@@ -83,7 +85,7 @@ public final class LedIncident implements IncidentWorkflow {
     if (input.carried().isEmpty()
         ? !Workflow.getInfo().getParentWorkflowId().equals(Optional.of(IncidentRegister.ID))
         : Workflow.getInfo().getContinuedExecutionRunId().isEmpty()) {
-      throw refusal(RunbookError.UNAUTHENTICATED, "only the register starts an incident");
+      throw refusal(RunbookError.UNAUTHENTICATED, Text.of("incident.not-from-register"));
     }
     Workflow.newDetachedCancellationScope(this::serve).run();
     if (!over()) {
@@ -160,7 +162,7 @@ public final class LedIncident implements IncidentWorkflow {
     try {
       return machine.order(signed.body(), now());
     } catch (RunbookException e) {
-      throw refusal(e.error(), String.valueOf(e.getMessage()));
+      throw refusal(e.error(), CauseText.message(e));
     }
   }
 

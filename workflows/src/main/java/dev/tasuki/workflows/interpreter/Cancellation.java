@@ -12,7 +12,7 @@ import dev.tasuki.workflows.interpreter.state.RunMemory;
 
 /** Somebody cancelled the run in Temporal itself: it undoes, and its history says who it was. */
 final class Cancellation {
-  private static final Text CANCELLED = Text.of("cancelled-temporal");
+  private static final Text CANCELLED = Text.of("cancel.in-temporal");
 
   private final Run run;
 
@@ -25,7 +25,7 @@ final class Cancellation {
   void asked(String reason) {
     Text why =
         reason.isBlank()
-            ? Text.of("sentence", CANCELLED)
+            ? Text.of("cancel.sentence", CANCELLED)
             : Text.join(": ", CANCELLED, Run.cut(reason, 300));
     run.stop(RunState.ABORTED, why, true);
     run.call(StepTree.ROOT, ServiceCall.CANCELLER, "", run.reference, "who cancelled the run");
@@ -37,7 +37,7 @@ final class Cancellation {
   }
 
   private void unread(CallFailure failure) {
-    told(Text.of("by-unknown-history", CANCELLED, failure.message()));
+    told(Text.of("cancel.by-unknown", CANCELLED, failure.message()));
   }
 
   private void told(Text who) {

@@ -36,6 +36,7 @@ import dev.tasuki.workflows.interpreter.state.StepPhase;
 import dev.tasuki.workflows.interpreter.views.RunExcerpt;
 import dev.tasuki.workflows.interpreter.views.RunViews;
 import dev.tasuki.workflows.interpreter.walking.Walker;
+import dev.tasuki.workflows.run.RunOperations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -197,7 +198,7 @@ public final class Interpreter {
   }
 
   /** What a person was told of a click that has been counted. */
-  public Optional<String> told(String clickId, Person person) {
+  public Optional<Text> told(String clickId, Person person) {
     return run.clicks.told(clickId, person);
   }
 
@@ -257,7 +258,11 @@ public final class Interpreter {
       case Event.LeaveRequested leave ->
           run.stop(
               RunState.ABORTED,
-              Text.of("left-as", Text.unkeyed(Run.cut(leave.reason(), 300))),
+              Text.of(
+                  "ending.left-as-is",
+                  leave.reason().equals(RunOperations.PARENT_ABORTED)
+                      ? Text.of("ending.parent-aborted")
+                      : Text.literal(Run.cut(leave.reason(), 300))),
               false);
       case Event.CancelRequested cancel -> {
         cancellation.asked(cancel.reason());
@@ -303,10 +308,10 @@ public final class Interpreter {
               Kept.write(
                   StepBindings.evaluate(
                       run.runbook.definition().outputs(), run.scope.atEnd(root, root.frame))));
-      Text message = run.dryRun.on() ? run.dryRun.summary() : Text.of("every-step-done");
+      Text message = run.dryRun.on() ? run.dryRun.summary() : Text.of("ending.all-done");
       run.end(RunState.DONE, message, false);
     } catch (RunbookException e) {
-      run.end(RunState.FAILED, Text.of("every-step-done-but", e.error().id(), e.text()), false);
+      run.end(RunState.FAILED, Text.of("ending.no-outputs", e.error().id(), e.text()), false);
     }
   }
 

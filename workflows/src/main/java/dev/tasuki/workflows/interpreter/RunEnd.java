@@ -66,7 +66,7 @@ final class RunEnd {
       message =
           left.isEmpty()
               ? Text.of("run.nothing-changed", message)
-              : Text.of("left-as.2", message, left);
+              : Text.of("ending.with-left-changes", message, left);
     }
     run.memory.end(ending.outcome(), withAdvice(Run.cut(message, 1000)));
     run.memory.remark.ifPresent(remark -> keepRemark(ending, remark));

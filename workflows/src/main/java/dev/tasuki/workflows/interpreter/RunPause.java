@@ -32,10 +32,10 @@ final class RunPause {
             && (id.equals(order.name()) || id.startsWith(order.name() + ":"));
     if (!ours) {
       throw new RunbookException(
-          RunbookError.USAGE_WRONG, Text.of("about", Run.cut(order.name(), 100)));
+          RunbookError.USAGE_WRONG, Text.of("pause.other-run", Run.cut(order.name(), 100)));
     }
     if (run.memory.switchedAt.filter(at -> !order.at().isAfter(at)).isPresent()) {
-      throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("not-newer-than"));
+      throw new RunbookException(RunbookError.SWITCH_REFUSED, Text.of("pause.not-newer"));
     }
   }
 

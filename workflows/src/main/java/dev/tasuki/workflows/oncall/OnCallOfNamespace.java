@@ -5,6 +5,7 @@ import dev.tasuki.runs.oncall.ShiftRecord;
 import dev.tasuki.runs.signature.Verifier;
 import dev.tasuki.runs.signed.Answer;
 import dev.tasuki.runs.signed.Signed;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.handler.InWorkflow;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkflowImplementationOptions;
@@ -46,7 +47,7 @@ public final class OnCallOfNamespace implements OnCallWorkflow {
     if (counts) {
       board = board.with(order, InWorkflow.now());
     }
-    return new Answer(counts, "");
+    return new Answer(counts, Text.EMPTY);
   }
 
   @Override

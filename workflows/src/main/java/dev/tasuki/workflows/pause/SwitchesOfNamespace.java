@@ -16,6 +16,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.SwitchRecord;
 import dev.tasuki.runs.signed.SwitchScope;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.handler.InWorkflow;
 import dev.tasuki.workflows.pause.SwitchesState.Told;
 import io.temporal.worker.Worker;
@@ -138,7 +139,7 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
   @Override
   public Answer turn(Signed<SwitchRecord> signed) {
     SwitchRecord order = signed.body();
-    Optional<String> before = told(order.clickId(), order.person());
+    Optional<Text> before = told(order.clickId(), order.person());
     if (before.isPresent()) {
       return new Answer(false, before.get());
     }
@@ -153,16 +154,16 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
     if (order.scope() == SwitchScope.RUN) {
       forRuns.add(signed);
     }
-    String message = message(order, still.isPresent());
+    Text message = message(order, still.isPresent());
     return counted(order.clickId(), order.person(), message);
   }
 
-  private Optional<String> told(String click, Person person) {
-    return told.stream().filter(one -> one.to(click, person)).map(Told::message).findFirst();
+  private Optional<Text> told(String click, Person person) {
+    return told.stream().filter(one -> one.to(click, person)).map(Told::messageText).findFirst();
   }
 
-  private Answer counted(String click, Person person, String message) {
-    told.add(new Told(click, person.name(), message));
+  private Answer counted(String click, Person person, Text message) {
+    told.add(new Told(click, person.name(), message.english(), message));
     if (told.size() > CLICKS) {
       told.removeFirst();
     }
@@ -184,7 +185,7 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
   @Override
   public Answer freeze(Signed<FreezeRecord> signed) {
     FreezeRecord order = signed.body();
-    Optional<String> before = told(order.clickId(), order.person());
+    Optional<Text> before = told(order.clickId(), order.person());
     if (before.isPresent()) {
       return new Answer(false, before.get());
     }
@@ -198,30 +199,28 @@ public final class SwitchesOfNamespace implements SwitchesWorkflow {
         order.clickId(),
         order.person(),
         order.declared()
-            ? "Freeze " + order.name() + " is declared: after 5 s at most it holds changes there."
-            : "Freeze " + order.name() + " is lifted.");
+            ? Text.of("freeze.now-declared", order.name())
+            : Text.of("freeze.now-lifted", order.name()));
   }
 
-  private static String message(SwitchRecord order, boolean still) {
-    String what =
-        order.scope() == SwitchScope.EVERYTHING
-            ? "Everything"
-            : (order.scope() == SwitchScope.RUN ? "Run " : "Target ") + order.name();
+  private static Text message(SwitchRecord order, boolean still) {
+    Text what =
+        switch (order.scope()) {
+          case EVERYTHING -> Text.of("pause.everything");
+          case RUN -> Text.of("run.named", order.name());
+          case TARGET -> Text.of("target.named", order.name());
+        };
     if (order.paused()) {
-      return what
-          + " is paused: after 5 s at most nothing new is changed. A change that is on its way"
-          + " comes to its end, or stops where it can go on.";
+      return Text.of("pause.now-paused", what);
     }
-    return still
-        ? "Counted. It stays paused until a second person resumes everything as well."
-        : what + " goes on.";
+    return still ? Text.of("pause.first-of-two") : Text.of("pause.resumed", what);
   }
 
   @Override
   public Answer restored(Restore restore) {
     board = board.recovered(restore.beyond(), restore.incomplete(), now());
     show();
-    return new Answer(true, "");
+    return new Answer(true, Text.EMPTY);
   }
 
   @Override

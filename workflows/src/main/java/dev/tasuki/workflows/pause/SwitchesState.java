@@ -3,6 +3,8 @@ package dev.tasuki.workflows.pause;
 import dev.tasuki.attempt.RunReference;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.signed.Person;
+import dev.tasuki.values.message.Beside;
+import dev.tasuki.values.message.Text;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,8 +24,7 @@ public record SwitchesState(
     int liftedAt,
     List<Told> told) {
   /** What is said while the workflow does not run. */
-  public static final String AWAY =
-      "the workflow \"tasuki-switches\" does not run; a worker starts it again within seconds";
+  public static final Text AWAY = Text.of("switches.away");
 
   public SwitchesState {
     waiting = List.copyOf(waiting);
@@ -41,7 +42,11 @@ public record SwitchesState(
   }
 
   /** What was said to one click of one person. */
-  public record Told(String clickId, String person, String message) {
+  public record Told(String clickId, String person, String message, @Beside Text messageText) {
+    public Told {
+      messageText = Text.beside(message, messageText);
+    }
+
     boolean to(String click, Person who) {
       return clickId.equals(click) && person.equals(who.name());
     }

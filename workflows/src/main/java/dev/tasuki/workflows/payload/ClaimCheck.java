@@ -5,6 +5,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
+import dev.tasuki.values.message.Text;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.payload.codec.PayloadCodec;
@@ -79,14 +80,11 @@ final class ClaimCheck implements PayloadCodec {
       throw outage(
           new RunbookException(
               RunbookError.VALUE_TOO_LARGE,
-              "a value is %d bytes, more than the %d that it may have%s"
-                  .formatted(
-                      bytes,
-                      whole ? WHOLE_BYTES : STORED_BYTES,
-                      store.isEmpty()
-                          ? " without a payload store; write \"evidence: { folder: /some/where }\" in"
-                              + " tasuki.yml of starter and worker"
-                          : "")));
+              Text.of(
+                  "payload.too-large",
+                  bytes,
+                  whole ? WHOLE_BYTES : STORED_BYTES,
+                  store.isEmpty() ? Text.of("payload.without-store") : "")));
     }
     Payload stored = encryption.forStore(value);
     return new StoredPayload(put(store.get(), stored.getData()), stored.getData().size())
@@ -97,9 +95,7 @@ final class ClaimCheck implements PayloadCodec {
     byte[] bytes = data.toByteArray();
     String digest = PayloadStore.digestOf(bytes);
     if (recent.find(digest).isEmpty()) {
-      waiting(
-          () -> into.put(bytes),
-          "a value of %d bytes could not be stored in %s".formatted(bytes.length, into.place()));
+      waiting(() -> into.put(bytes), Text.of("payload.not-stored", bytes.length, into.place()));
       recent.keep(digest, data);
     }
     return digest;
@@ -121,28 +117,23 @@ final class ClaimCheck implements PayloadCodec {
     if (store.isEmpty()) {
       throw outage(
           unreachable(
-              "the value %s (%d bytes) is in a payload store, and none is configured here; write \"evidence: { folder: /some/where }\" in tasuki.yml, as whoever stored it has it"
-                  .formatted(reference.stored(), reference.bytes()),
+              Text.of("payload.no-store", reference.stored(), reference.bytes()),
               Optional.empty()));
     }
     PayloadStore from = store.get();
-    String name = "the value %s (%d bytes)".formatted(reference.stored(), reference.bytes());
+    Text name = Text.of("payload.named", reference.stored(), reference.bytes());
     byte[] bytes =
         waiting(
                 () -> from.get(reference.stored()),
-                "%s could not be read from %s".formatted(name, from.place()))
+                Text.of("payload.unreadable", name, from.place()))
             .orElseThrow(
                 () ->
                     outage(
                         unreachable(
-                            "%s is not in %s; starter and workers need one and the same \"evidence: { folder: … }\" in tasuki.yml"
-                                .formatted(name, from.place()),
-                            Optional.empty())));
+                            Text.of("payload.missing", name, from.place()), Optional.empty())));
     if (!PayloadStore.digestOf(bytes).equals(reference.stored())) {
       throw outage(
-          unreachable(
-              "what %s gives for %s is something else".formatted(from.place(), name),
-              Optional.empty()));
+          unreachable(Text.of("payload.other-content", from.place(), name), Optional.empty()));
     }
     ByteString data = ByteString.copyFrom(bytes);
     recent.keep(reference.stored(), data);
@@ -155,18 +146,19 @@ final class ClaimCheck implements PayloadCodec {
   }
 
   /** A store may take longer than the second that workflow code has. */
-  private static <T> T waiting(Asking<T> store, String outage) {
+  private static <T> T waiting(Asking<T> store, Text outage) {
     return WorkflowUnsafe.deadlockDetectorOff(
         () -> {
           try {
             return store.ask();
           } catch (PayloadStoreException e) {
-            throw outage(unreachable(outage + " (" + e.getMessage() + ")", Optional.of(e)));
+            throw outage(
+                unreachable(Text.of("cause.with-detail", outage, e.text()), Optional.of(e)));
           }
         });
   }
 
-  private static RunbookException unreachable(String what, Optional<PayloadStoreException> cause) {
+  private static RunbookException unreachable(Text what, Optional<PayloadStoreException> cause) {
     return cause
         .map(e -> new RunbookException(RunbookError.PAYLOAD_UNREACHABLE, what, e))
         .orElseGet(() -> new RunbookException(RunbookError.PAYLOAD_UNREACHABLE, what));

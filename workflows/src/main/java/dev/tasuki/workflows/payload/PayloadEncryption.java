@@ -7,6 +7,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signature.HistoryKey;
 import dev.tasuki.runs.signature.HistoryKeys;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import io.temporal.api.common.v1.Payload;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.workflow.unsafe.WorkflowUnsafe;
@@ -86,8 +87,6 @@ public record PayloadEncryption(Optional<HistoryKeys> keys, Consumer<String> unk
     unknown.accept(shown);
     throw ClaimCheck.outage(
         new RunbookException(
-            RunbookError.PAYLOAD_UNREACHABLE,
-            "a value needs the history key \"%s\", which is not known here; give starters and workers the same keys.history in tasuki.yml"
-                .formatted(shown)));
+            RunbookError.PAYLOAD_UNREACHABLE, Text.of("payload.unknown-key", shown)));
   }
 }

@@ -124,9 +124,10 @@ public final class ReviewOfRun implements ReviewWorkflow {
                       reference(gates.getFirst()),
                       ReviewWorkflow.idOf(run) + ":" + days,
                       restrictedTo().map(List::of).orElse(groups),
-                      gates.stream().anyMatch(gate -> gate.within().isPresent())
-                          ? messages.text("page.contained", run)
-                          : messages.text("page.break-glass", run, days)));
+                      Text.literal(
+                          gates.stream().anyMatch(gate -> gate.within().isPresent())
+                              ? messages.text("page.contained", run)
+                              : messages.text("page.break-glass", run, days))));
       if (!paged.complete()) {
         Workflow.getLogger(ReviewOfRun.class)
             .warn(
@@ -179,22 +180,22 @@ public final class ReviewOfRun implements ReviewWorkflow {
 
   private void check(ReviewRecord review) {
     if (!review.workflowId().equals(run)) {
-      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("review-run", run));
+      throw new RunbookException(RunbookError.USAGE_WRONG, Text.of("review.other-run", run));
     }
     if (review.note().isBlank()) {
-      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("review-needs-note"));
+      throw new RunbookException(RunbookError.REASON_MISSING, Text.of("review.needs-note"));
     }
     String name = review.person().name();
     for (BrokenGate gate : gates) {
       if (gate.person().equals(name)) {
         throw new RunbookException(
-            RunbookError.REQUESTER_EXCLUDED, Text.of("passed-alone-another", name, gate.gate()));
+            RunbookError.REQUESTER_EXCLUDED, Text.of("review.own-passage", name, gate.gate()));
       }
       List<String> groups = reviewers.apply(gate);
       if (!Quorum.inAny(review.person(), groups)) {
         throw new RunbookException(
             RunbookError.NOT_APPROVER,
-            Text.of("not-who-review", name, String.join(", ", groups), gate.gate()));
+            Text.of("review.not-reviewer", name, String.join(", ", groups), gate.gate()));
       }
     }
   }
@@ -205,7 +206,7 @@ public final class ReviewOfRun implements ReviewWorkflow {
     if (first) {
       reviewed = Optional.of(signed.body());
     }
-    return new Answer(first, first ? "Reviewed." : "It had been reviewed before.");
+    return new Answer(first, first ? Text.of("review.done") : Text.of("review.already-done"));
   }
 
   @Override

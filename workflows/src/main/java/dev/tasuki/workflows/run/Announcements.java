@@ -8,6 +8,8 @@ import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.view.ChatNotes;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.incident.IncidentWorkflow;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
@@ -155,7 +157,7 @@ final class Announcements {
     var _ = child.executeAsync(Void.class, announcement(view.get())).exceptionally(_ -> null);
     RuntimeException failure = child.getExecution().getFailure();
     if (failure != null) {
-      interpreter.note(ChatNotes.failed(String.valueOf(failure.getMessage())));
+      interpreter.note(ChatNotes.failed(CauseText.message(failure)));
     }
   }
 
@@ -282,9 +284,9 @@ final class Announcements {
     return changed;
   }
 
-  private static String why(ActivityFailure failure) {
+  private static Text why(ActivityFailure failure) {
     return failure.getCause() instanceof ApplicationFailure reported
-        ? reported.getType() + " " + reported.getOriginalMessage()
-        : "no answer in time";
+        ? Text.join(" ", reported.getType(), Failures.message(reported))
+        : Text.of("failure.timeout");
   }
 }

@@ -7,6 +7,7 @@ import dev.tasuki.runs.signed.Signed;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import dev.tasuki.workflows.interpreter.protocol.Event;
 import dev.tasuki.workflows.interpreter.protocol.RunOrder;
@@ -103,13 +104,13 @@ final class ChildRuns {
       case ApplicationFailure reported when reported.getDetails().getSize() > 0 ->
           ended(order, reported.getDetails().get(0, RunOutcome.class));
       case CanceledFailure _ ->
-          ended(order, new RunOutcome(RunState.ABORTED, Text.of("cancelled-unwound-itself")));
+          ended(order, new RunOutcome(RunState.ABORTED, Text.of("child.cancelled")));
       case null, default ->
           new Event.Failed(
               order.id(),
               CallFailure.reported(
                   RunbookError.CHILD_FAILED,
-                  Text.of("did-not-come", String.valueOf(failure.getMessage()))));
+                  Text.of("child.ended-outside", CauseText.message(failure))));
     };
   }
 

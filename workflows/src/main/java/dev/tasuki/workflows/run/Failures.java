@@ -3,6 +3,7 @@ package dev.tasuki.workflows.run;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.protocol.activity.FailureDetails;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.interpreter.protocol.CallFailure;
 import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.Values;
@@ -24,7 +25,7 @@ final class Failures {
     if (thrown instanceof DataConverterException) {
       return new CallFailure(
           RunbookError.OUTCOME_UNKNOWN,
-          Text.of("answered-with-something"),
+          Text.of("activity.invalid-answer"),
           false,
           true,
           Optional.empty(),
@@ -34,7 +35,7 @@ final class Failures {
       // Cancelled before the server heard of it.
       return new CallFailure(
           RunbookError.CANCELLED,
-          Text.of("cancelled-before-handed"),
+          Text.of("activity.cancelled-early"),
           true,
           false,
           Optional.empty(),
@@ -56,7 +57,7 @@ final class Failures {
       case CanceledFailure _ ->
           new CallFailure(
               RunbookError.CANCELLED,
-              Text.of(neverStarted ? "stopped-when-asked" : "stopped-temporal-not"),
+              Text.of(neverStarted ? "activity.stopped" : "activity.stopped-in-temporal"),
               neverStarted,
               !neverStarted,
               Optional.empty(),
@@ -65,7 +66,7 @@ final class Failures {
       case DataConverterException unproven ->
           new CallFailure(
               RunbookError.OUTCOME_UNKNOWN,
-              Text.unkeyed(String.valueOf(unproven.getMessage())),
+              CauseText.message(unproven),
               false,
               true,
               Optional.empty(),
@@ -74,7 +75,7 @@ final class Failures {
       case null, default ->
           new CallFailure(
               RunbookError.OUTCOME_UNKNOWN,
-              Text.of("ended-way-temporal"),
+              Text.of("activity.unexplained"),
               neverStarted,
               !neverStarted,
               Optional.empty(),
@@ -101,7 +102,7 @@ final class Failures {
     return new CallFailure(
         neverStarted ? RunbookError.NO_WORKER : RunbookError.OUTCOME_UNKNOWN,
         neverStarted
-            ? Text.of("no-worker-took-time")
+            ? Text.of("activity.no-worker")
             : Text.of("run.no-answer-came", timeout.getTimeoutType()),
         neverStarted,
         !neverStarted,
@@ -109,7 +110,8 @@ final class Failures {
         hint(timeout.getLastHeartbeatDetails()));
   }
 
-  private static Text message(ApplicationFailure reported) {
+  /** What an activity said of its failure. */
+  static Text message(ApplicationFailure reported) {
     return Text.beside(
         String.valueOf(reported.getOriginalMessage()),
         said(reported).map(FailureDetails::messageText).orElse(null));

@@ -4,7 +4,6 @@ import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.runs.view.StepState;
 import dev.tasuki.runs.view.StepView;
-import dev.tasuki.values.message.ShortText;
 import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,12 +17,12 @@ final class LiveLines {
   private static final int LONGEST = 300;
   private static final int MOST = 100;
 
-  private final SortedMap<String, String> lines = new TreeMap<>();
+  private final SortedMap<String, Text> lines = new TreeMap<>();
   private boolean news;
 
   /** A line replaces the earlier one of its step. */
   void add(LiveLine said) {
-    String line = ShortText.of(said.line(), LONGEST);
+    Text line = said.lineText().cut(LONGEST);
     if (lines.containsKey(said.step()) || lines.size() < MOST) {
       news |= !line.equals(lines.put(said.step(), line));
     }
@@ -49,9 +48,7 @@ final class LiveLines {
     Text now = view.nowText();
     for (StepView step : view.steps()) {
       Optional<Text> line =
-          Optional.ofNullable(lines.get(step.path()))
-              .filter(_ -> runs(step, step.path()))
-              .map(Text::unkeyed);
+          Optional.ofNullable(lines.get(step.path())).filter(_ -> runs(step, step.path()));
       steps.add(line.map(step::withDetail).orElse(step));
       now = line.map(said -> Text.join(": ", step.title(), said)).orElse(now);
     }

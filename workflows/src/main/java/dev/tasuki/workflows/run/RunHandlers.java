@@ -85,8 +85,7 @@ final class RunHandlers implements RunOperations {
   public void decideLater(Signed<DecisionRecord> decision) {
     DecisionRecord body = decision.body();
     Interpreter interpreter = run.get();
-    String why = signatures.recorded(decision);
-    why = why.isEmpty() ? why : RunbookError.SIGNATURE_REFUSED.id() + ": " + why;
+    Text why = unsigned(decision);
     if (why.isEmpty()) {
       try {
         interpreter.checkLate(body, now());
@@ -96,12 +95,12 @@ final class RunHandlers implements RunOperations {
         heard.accept(interpreter.handle(new Event.Decided(decision), now()));
         return;
       } catch (RunbookException e) {
-        why = e.error().id() + ": " + e.getMessage();
-        journal.uncounted(body, why);
+        why = Text.join(": ", e.error().id(), e.text());
+        journal.uncounted(body, why.english());
       }
     }
 
-    interpreter.note(Text.of("decision-name-sent", body.person().name(), Text.unkeyed(why)));
+    interpreter.note(Text.of("decision.late-not-counted", body.person().name(), why));
     heard.accept(List.of());
   }
 
@@ -137,13 +136,13 @@ final class RunHandlers implements RunOperations {
   /** A click that has been counted is told the same again. */
   private Answer counted(String clickId, Person person, Signed<?> order, Event event) {
     Interpreter interpreter = run.get();
-    Optional<String> told = interpreter.told(clickId, person);
+    Optional<Text> told = interpreter.told(clickId, person);
     if (told.isPresent()) {
       return new Answer(false, told.get());
     }
     journal.counts(order, clickId);
     heard.accept(interpreter.handle(event, now()));
-    return new Answer(true, interpreter.told(clickId, person).orElse(""));
+    return new Answer(true, interpreter.told(clickId, person).orElse(Text.EMPTY));
   }
 
   @Override
@@ -176,18 +175,17 @@ final class RunHandlers implements RunOperations {
   @Override
   public void switched(Signed<SwitchRecord> order) {
     Interpreter interpreter = run.get();
-    String why = signatures.recorded(order);
-    why = why.isEmpty() ? why : RunbookError.SIGNATURE_REFUSED.id() + ": " + why;
+    Text why = unsigned(order);
     if (why.isEmpty()) {
       try {
         interpreter.check(order.body());
         heard.accept(interpreter.handle(new Event.Switched(order), now()));
         return;
       } catch (RunbookException e) {
-        why = e.error().id() + ": " + e.getMessage();
+        why = Text.join(": ", e.error().id(), e.text());
       }
     }
-    interpreter.note(Text.of("order-pause-or", order.body().person().name(), Text.unkeyed(why)));
+    interpreter.note(Text.of("pause.not-counted", order.body().person().name(), why));
     heard.accept(List.of());
   }
 
@@ -204,5 +202,13 @@ final class RunHandlers implements RunOperations {
   @Override
   public RunView view() {
     return noted.apply(lines.over(run.get().view()));
+  }
+
+  /** Why its signature is refused, of which the history keeps only the English; else empty. */
+  private <T extends Record> Text unsigned(Signed<T> order) {
+    String why = signatures.recorded(order);
+    return why.isEmpty()
+        ? Text.EMPTY
+        : Text.unkeyed(RunbookError.SIGNATURE_REFUSED.id() + ": " + why);
   }
 }

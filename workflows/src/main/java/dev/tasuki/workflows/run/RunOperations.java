@@ -30,6 +30,10 @@ public interface RunOperations {
   String ANSWER = "answer";
   String VIEW = "view";
   String LEAVE = "leave";
+
+  /** The reason that a run sends with {@link #LEAVE}. */
+  public static final String PARENT_ABORTED = "the run that started it was aborted";
+
   String ALERT_RESOLVED = "alertResolved";
   String GIVE_UP_LOCK = "giveUpLock";
 

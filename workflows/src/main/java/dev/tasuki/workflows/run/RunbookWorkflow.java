@@ -161,7 +161,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
 
   /** What a worker does once before it polls: the first expression costs too long for a task. */
   public static void warmUp() {
-    var _ = Text.of("none", Text.unkeyed("Denied.")).in(Locale.JAPANESE);
+    var _ = Text.of("undo.none-because", Text.unkeyed("Denied.")).in(Locale.JAPANESE);
     Expressions.test(
         new Expression("[1, 2].all(n, n < 3) && \"a\".matches(\"[a-z]\")"),
         new Bindings(new TreeMap<>()));
@@ -342,7 +342,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
                   new LockRequest(
                       key, fine.reference(), true, lock.asked(), Duration.ZERO, List.of()));
         } catch (SignalExternalWorkflowException | ApplicationFailure e) {
-          fine.interpreter().note(Text.of("lock-gone-when", key));
+          fine.interpreter().note(Text.of("lock.gone-at-release", key));
         }
       }
       case Started.Refused _ -> {}
@@ -353,7 +353,7 @@ public final class RunbookWorkflow implements DynamicWorkflow {
   private void leave(RunOrder.LeaveChild child) {
     try {
       Workflow.newUntypedExternalWorkflowStub(child.workflowId())
-          .signal(RunOperations.LEAVE, "the run that started it was aborted");
+          .signal(RunOperations.LEAVE, RunOperations.PARENT_ABORTED);
     } catch (SignalExternalWorkflowException | ApplicationFailure e) {
       calls.cancel(child.id());
     }

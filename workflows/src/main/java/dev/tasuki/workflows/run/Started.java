@@ -5,6 +5,8 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.signed.StartRecord;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.interpreter.Interpreter;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.RunMemory;
@@ -25,7 +27,7 @@ sealed interface Started {
       implements Started {}
 
   /** One whose input is no start of it. */
-  record Refused(RunbookError code, String why) implements Started {}
+  record Refused(RunbookError code, Text why) implements Started {}
 
   /** Reads what a workflow was started with, and whether it fits it. */
   static Started read(EncodedValues arguments, LiveLines lines, WaitingMemo waiting) {
@@ -35,8 +37,7 @@ sealed interface Started {
       input = arguments.get(0, RunInput.class);
     } catch (DataConverterException e) {
       RunRules.requireKnownInUnreadable(arguments);
-      return new Refused(
-          RunbookError.USAGE_WRONG, "the input is no start of a run; start runs by the starter");
+      return new Refused(RunbookError.USAGE_WRONG, Text.of("start.invalid-input"));
     }
     if (info.getContinuedExecutionRunId().isPresent()) {
       input
@@ -48,20 +49,17 @@ sealed interface Started {
     StartRecord start = input.start().body();
     if (!start.workflowId().equals(info.getWorkflowId())) {
       return new Refused(
-          RunbookError.UNAUTHENTICATED,
-          "the start is of run \"" + start.workflowId() + "\", not of this one");
+          RunbookError.UNAUTHENTICATED, Text.of("start.other-run", start.workflowId()));
     }
     if (!start.definitionDigest().equals(input.runbook().digest())) {
-      return new Refused(
-          RunbookError.UNAUTHENTICATED, "the definition is another than the start names");
+      return new Refused(RunbookError.UNAUTHENTICATED, Text.of("start.other-definition"));
     }
     if (!input.runbook().definition().id().equals(info.getWorkflowType())) {
       return new Refused(
-          RunbookError.USAGE_WRONG,
-          "the definition is of \"" + input.runbook().definition().id() + "\", not of this type");
+          RunbookError.USAGE_WRONG, Text.of("start.other-type", input.runbook().definition().id()));
     }
     if (input.carried().isPresent() && info.getContinuedExecutionRunId().isEmpty()) {
-      return new Refused(RunbookError.UNAUTHENTICATED, "a run that begins has nothing to remember");
+      return new Refused(RunbookError.UNAUTHENTICATED, Text.of("start.unexpected-memory"));
     }
     RunReference reference =
         new RunReference(
@@ -90,7 +88,7 @@ sealed interface Started {
               waiting),
           reference);
     } catch (RunbookException e) {
-      return new Refused(e.error(), String.valueOf(e.getMessage()));
+      return new Refused(e.error(), CauseText.message(e));
     }
   }
 

@@ -93,7 +93,9 @@ final class EscalationTest {
         drain(List.of("@dba", "@net", "@chiefs"), Optional.empty())
             .pages(
                 new Paged(
-                    List.of("@chiefs"), List.of("@net"), List.of(new Paged.Failed("@dba", "400"))))
+                    List.of("@chiefs"),
+                    List.of("@net"),
+                    List.of(new Paged.Failed("@dba", Text.literal("400")))))
             .pass(HALF_AN_HOUR);
     assertThat(world.view().notes())
         .containsExactly(

@@ -411,7 +411,7 @@ final class World extends Seen<World> {
   }
 
   Optional<String> told(String clickId, Person person) {
-    return machine.now().told(clickId, person);
+    return machine.now().told(clickId, person).map(Text::english);
   }
 
   String memory() {

@@ -7,6 +7,7 @@ import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.notice.Notice;
 import dev.tasuki.protocol.notice.NoticeRequest;
 import dev.tasuki.protocol.notice.NoticeTold;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.run.InProcessTemporal;
 import dev.tasuki.workflows.run.TestStubs;
 import io.temporal.activity.ActivityInterface;
@@ -29,7 +30,7 @@ final class RememberingTest {
           "KubeNodeNotReady",
           "node-replace",
           Optional.of(RunbookError.PARAMETER_INVALID),
-          "the alert has no label \"node\"",
+          Text.literal("the alert has no label \"node\""),
           "/runbook start node-replace");
 
   @AutoClose private final TestWorkflowEnvironment temporal = InProcessTemporal.create();

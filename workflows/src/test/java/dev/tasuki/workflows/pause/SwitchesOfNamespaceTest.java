@@ -191,7 +191,7 @@ final class SwitchesOfNamespaceTest {
   void aDoubledClickCountsOnce() {
     SwitchRecord pause = order(SwitchScope.TARGET, "prod-a", true, KEN);
     Answer first = send(pause);
-    assertThat(send(pause)).isEqualTo(new Answer(false, first.message()));
+    assertThat(send(pause)).isEqualTo(new Answer(false, first.messageText()));
     assertThat(board().revision()).isEqualTo(1);
   }
 

@@ -27,6 +27,7 @@ import dev.tasuki.runs.signed.Verdict;
 import dev.tasuki.runs.signed.WayOn;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.runs.view.RunView;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.workflows.interpreter.Copy;
 import dev.tasuki.workflows.interpreter.SampleRunbooks;
 import dev.tasuki.workflows.interpreter.SampleSteps;
@@ -116,7 +117,9 @@ final class RunbookWorkflowTest extends OnTestServer {
     handlers.meanwhile(
         "drain",
         () -> {
-          run[0].signal(LiveLine.SIGNAL, new LiveLine("drain", "web waits for budget shop/web"));
+          run[0].signal(
+              LiveLine.SIGNAL,
+              new LiveLine("drain", Text.literal("web waits for budget shop/web")));
           await(run[0], view -> view.now().contains("web waits for budget shop/web"));
           while (handlers.announced.stream().noneMatch(a -> a.view().now().contains("budget"))) {
             Looks.pause();

@@ -3,6 +3,7 @@ package dev.tasuki.workflows.run;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
+import dev.tasuki.values.message.Text;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -57,7 +58,7 @@ public final class UnsteadyStore implements PayloadStore {
   private void fail(AtomicInteger times) throws PayloadStoreException {
     if (times.getAndUpdate(n -> Math.max(0, n - 1)) > 0) {
       failed.incrementAndGet();
-      throw new PayloadStoreException("the disk is away");
+      throw new PayloadStoreException(Text.literal("the disk is away"));
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.tasuki.protocol.notice.NoticeRequest;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.sandbox.slack.SlackFixture;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,7 +26,7 @@ class TellNoticeTest {
             "KubeNodeNotReady",
             "node-replace",
             Optional.of(RunbookError.PARAMETER_INVALID),
-            why,
+            Text.unkeyed(why),
             "/runbook start node-replace"));
   }
 

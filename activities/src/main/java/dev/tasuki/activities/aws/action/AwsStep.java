@@ -212,8 +212,8 @@ public final class AwsStep {
   }
 
   /** Shows users how far it is. */
-  public void say(String line) {
-    note("line", line);
+  public void say(Text line) {
+    attempt.progress(attempt.lastProgress(), line);
   }
 
   public void pause(Duration duration) {
@@ -249,7 +249,7 @@ public final class AwsStep {
    * @param what name or id of what is waited for
    */
   public <T> T await(String what, Duration within, Supplier<Optional<T>> look) {
-    say(Text.of("aws.waiting", what).english());
+    say(Text.of("aws.waiting", what));
     return poll(within, look)
         .orElseThrow(
             () ->

@@ -98,9 +98,11 @@ record BalancerTraffic(String balancer, RecentMetrics metrics, boolean complete)
   private Found ownErrors() {
     int code = CODES.stream().max(Comparator.comparingLong(this::own)).orElseThrow();
     return switch (own(code) == 0 ? 0 : code) {
-      case 502 -> ownErrors(Text.of("aws-causes.502", own(code)), Text.of("aws-causes.502.advice"));
-      case 503 -> ownErrors(Text.of("aws-causes.503", own(code)), Text.EMPTY);
-      case 504 -> ownErrors(Text.of("aws-causes.504", own(code)), Text.of("aws-causes.504.advice"));
+      case 502 ->
+          ownErrors(Text.of("balancer.own-502", own(code)), Text.of("aws-causes.502.advice"));
+      case 503 -> ownErrors(Text.of("balancer.own-503", own(code)), Text.EMPTY);
+      case 504 ->
+          ownErrors(Text.of("balancer.own-504", own(code)), Text.of("aws-causes.504.advice"));
       default ->
           ownErrors(Text.of("aws-causes.5xx", all(OWN_ERRORS)), Text.of("aws-causes.5xx.advice"));
     };

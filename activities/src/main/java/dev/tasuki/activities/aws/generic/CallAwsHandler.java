@@ -65,7 +65,7 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
     if (!row.risk().changes()) {
       return Prepared.inSteps(
           Map.of(),
-          () -> List.of(Text.of("reads")),
+          () -> List.of(Text.of("effect.reads-only")),
           () -> new Outcome<>(read(input, attempt), false));
     }
     Target target = attempt.call().target();
@@ -197,7 +197,7 @@ public final class CallAwsHandler implements PreparingHandler<Input, Object> {
     return row(input)
         .probe()
         .map(effect -> new RowReads(aws, lost, call).probe(effect, since))
-        .orElseGet(() -> new ProbeAnswer.CannotTell(Text.of("probe.none", call).english()));
+        .orElseGet(() -> new ProbeAnswer.CannotTell(Text.of("probe.none", call)));
   }
 
   /** When an attempt of this group first sent a request whose outcome is unknown. */

@@ -18,6 +18,7 @@ import dev.tasuki.runbook.expression.Bindings;
 import dev.tasuki.runbook.expression.Expressions;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.values.type.Values;
 import java.time.Instant;
@@ -103,13 +104,13 @@ final class RowReads {
             new ActionAnswer(RunbookAnswers.json(change, answer, List.of()), true));
       }
       return holds(effect.notHappened(), cases)
-          ? new ProbeAnswer.DidNotHappen(Text.of("probe.no-effect", operation, change).english())
-          : new ProbeAnswer.CannotTell(Text.of("probe.cannot-tell", operation, change).english());
+          ? new ProbeAnswer.DidNotHappen(Text.of("probe.no-effect", operation, change))
+          : new ProbeAnswer.CannotTell(Text.of("probe.cannot-tell", operation, change));
     } catch (RunbookException e) {
       if (e.error() != RunbookError.EXPRESSION_INVALID) {
         throw e;
       }
-      return new ProbeAnswer.CannotTell(Text.of("probe-cannot-be", e.getMessage()).english());
+      return new ProbeAnswer.CannotTell(Text.of("probe.unreadable", CauseText.message(e)));
     }
   }
 
@@ -117,8 +118,8 @@ final class RowReads {
     return cases.stream().allMatch(one -> Expressions.test(new Expression(condition), one));
   }
 
-  private String tooMany(RowRead read) {
-    return Text.of("probe.too-many", read.operation(), change).english();
+  private Text tooMany(RowRead read) {
+    return Text.of("probe.too-many", read.operation(), change);
   }
 
   /** As AWS gives it. Each read is sent once. */

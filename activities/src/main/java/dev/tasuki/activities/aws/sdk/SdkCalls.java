@@ -180,7 +180,7 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
       }
       throw new RunbookException(
           RunbookError.INPUT_INVALID,
-          Text.of("test.cannot-be-called", call, Text.unkeyed(String.valueOf(e.getMessage()))),
+          Text.of("test.cannot-be-called", call, CauseText.message(e)),
           e);
     }
   }
@@ -191,15 +191,15 @@ public final class SdkCalls implements AwsCalls, AutoCloseable {
     String where = "%s (%s, %s)".formatted(call, grant.account(), grant.region());
     // A late request is aborted by closing its socket, which is all that the exception says.
     boolean timedOut = transmission.timedOut() || CauseText.isTimeout(thrown);
-    String cause = CauseText.of(timedOut ? new TimeoutException() : thrown);
+    Text cause = CauseText.of(timedOut ? new TimeoutException() : thrown);
     if (thrown.getCause() instanceof ConnectTimeoutException
         || new NetworkFailures().read(thrown).orElse(null) instanceof TargetFailure.Unsent) {
-      return new NoAwsAnswer(Text.of("aws.unsent", where, cause).english(), false, timedOut);
+      return new NoAwsAnswer(Text.of("aws.unsent", where, cause), false, timedOut);
     }
     return new NoAwsAnswer(
         transmission.tooLarge()
-            ? Text.of("aws.too-large", where).english()
-            : Text.of("aws.unanswered", where, DurationText.write(call.timeout()), cause).english(),
+            ? Text.of("aws.too-large", where)
+            : Text.of("aws.unanswered", where, DurationText.write(call.timeout()), cause),
         true,
         timedOut);
   }

@@ -71,7 +71,8 @@ record Access(Config config, Optional<BearerToken> token) {
               switch (authority) {
                 case Authority.InFile(Path file) ->
                     builder
-                        .withCaCertFile(readable(cluster, "certificate authority", file).toString())
+                        .withCaCertFile(
+                            readable(cluster, Text.of("part.authority"), file).toString())
                         .withCaCertData(null);
                 case Authority.Inline(String data) ->
                     builder.withCaCertData(data).withCaCertFile(null);
@@ -104,7 +105,7 @@ record Access(Config config, Optional<BearerToken> token) {
   }
 
   private static Access kubeconfig(Cluster cluster, ClusterAccess access, Login.Kubeconfig at) {
-    at.file().ifPresent(file -> readable(cluster, "kubeconfig", file));
+    at.file().ifPresent(file -> readable(cluster, Text.literal("kubeconfig"), file));
     Optional<KubeconfigFields> found = Kubeconfigs.fields(cluster.name(), at);
     found.ifPresent(KubeconfigFields::check);
     found.filter(_ -> access.tokenFile().isEmpty()).ifPresent(KubeconfigFields::checkForAWorker);
@@ -135,11 +136,11 @@ record Access(Config config, Optional<BearerToken> token) {
         config, Optional.of(new FileToken(cluster.name(), SERVICE_ACCOUNT.resolve("token"))));
   }
 
-  private static Path readable(Cluster cluster, String what, Path file) {
+  private static Path readable(Cluster cluster, Text what, Path file) {
     if (!Files.isReadable(file)) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED,
-          Text.of("cluster-cannot-be", Text.unkeyed(what), file, cluster.name()));
+          Text.of("cluster.file-unreadable", what, file, cluster.name()));
     }
     return file;
   }

@@ -192,8 +192,9 @@ public final class ClusterCheckup implements Checkup {
         new KubernetesFailures()
             .read(e)
             .or(() -> new NetworkFailures().read(e))
-            .map(TargetFailure::message)
-            .orElseGet(() -> CauseText.of(e));
+            .map(TargetFailure::text)
+            .orElseGet(() -> CauseText.of(e))
+            .in(messages.language());
     return Diagnosis.degraded(
         part(),
         messages.text("unreached", address, why),

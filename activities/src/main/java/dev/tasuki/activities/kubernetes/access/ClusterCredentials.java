@@ -63,7 +63,7 @@ public final class ClusterCredentials {
       }
     } catch (IOException | CertificateException | IllegalArgumentException mayQuoteAKey) {
       throw UserKubeconfig.unusable(
-          Text.of("kubeconfig.settings", cluster, Text.unkeyed(CauseText.of(mayQuoteAKey))));
+          Text.of("kubeconfig.settings", cluster, CauseText.of(mayQuoteAKey)));
     }
     return all;
   }

@@ -142,7 +142,7 @@ public final class ConfiguredClusters implements KubernetesClients, AutoCloseabl
     } catch (RuntimeException mayQuoteAKey) {
       throw new RunbookException(
           RunbookError.TARGET_UNCONFIGURED,
-          Text.of("kubeconfig.settings", cluster, Text.unkeyed(CauseText.of(mayQuoteAKey))));
+          Text.of("kubeconfig.settings", cluster, CauseText.of(mayQuoteAKey)));
     }
   }
 

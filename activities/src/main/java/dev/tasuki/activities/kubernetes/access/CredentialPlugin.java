@@ -126,7 +126,7 @@ record CredentialPlugin(ExecConfig exec, Path kubeconfig, Map<String, String> en
             Base64.getEncoder().encodeToString(Files.readAllBytes(authority)));
       } catch (IOException e) {
         throw UserKubeconfig.unusable(
-            Text.of("user-kubeconfig.unreadable", authority, Text.unkeyed(CauseText.ofFile(e))));
+            Text.of("user-kubeconfig.unreadable", authority, CauseText.ofFile(e)));
       }
     }
     return described.remove(List.of("extensions", "certificate-authority"));

@@ -27,9 +27,9 @@ final class FileToken implements BearerToken {
         return token;
       }
     } catch (IOException e) {
-      throw unusable(Text.of("cannot-be-read.2", CauseText.ofFile(e)), e);
+      throw unusable(Text.of("token-file.unreadable", CauseText.ofFile(e)), e);
     }
-    throw unusable(Text.of("empty"), null);
+    throw unusable(Text.of("token-file.empty"), null);
   }
 
   private RunbookException unusable(Text what, @Nullable Throwable e) {

@@ -113,8 +113,7 @@ public final class UserKubeconfig {
     } catch (RunbookException e) {
       throw e;
     } catch (RuntimeException mayQuoteAKey) {
-      throw unusable(
-          Text.of("user-kubeconfig.settings", context(), Text.unkeyed(CauseText.of(mayQuoteAKey))));
+      throw unusable(Text.of("user-kubeconfig.settings", context(), CauseText.of(mayQuoteAKey)));
     }
   }
 
@@ -131,8 +130,7 @@ public final class UserKubeconfig {
       try {
         user.setToken(Files.readString(token.get()).strip());
       } catch (IOException e) {
-        throw unusable(
-            Text.of("user-kubeconfig.unreadable", token.get(), Text.unkeyed(CauseText.ofFile(e))));
+        throw unusable(Text.of("user-kubeconfig.unreadable", token.get(), CauseText.ofFile(e)));
       }
     }
   }
@@ -157,8 +155,7 @@ public final class UserKubeconfig {
           ? new Config()
           : KubeConfigUtils.parseConfig(file.toAbsolutePath().toFile());
     } catch (IOException e) {
-      throw unusable(
-          Text.of("user-kubeconfig.unreadable", file, Text.unkeyed(CauseText.ofFile(e))));
+      throw unusable(Text.of("user-kubeconfig.unreadable", file, CauseText.ofFile(e)));
     } catch (RuntimeException quotesTheFile) {
       // Not kept as the cause: a parser quotes the text that it stopped at, which may be a token.
       throw unusable(Text.of("user-kubeconfig.syntax", file));

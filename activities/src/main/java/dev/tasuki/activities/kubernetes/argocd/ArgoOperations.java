@@ -114,7 +114,8 @@ final class ArgoOperations {
           RunbookError.TARGET_CONFLICT, Text.of("argocd.under-way", shown, read.operation()));
     }
     if (read.beingDeleted()) {
-      throw new RunbookException(RunbookError.TARGET_INVALID, Text.of("being-deleted", shown));
+      throw new RunbookException(
+          RunbookError.TARGET_INVALID, Text.of("argocd.being-deleted", shown));
     }
     Map<String, Object> patch = new TreeMap<>();
     patch.put("operation", operation);
@@ -138,10 +139,10 @@ final class ArgoOperations {
         withdrawWhatAWindowHolds();
       }
       Text phase =
-          now.takenUp(attempt.call()) ? Text.literal(now.phase()) : Text.of("waits-argo-cd");
+          now.takenUp(attempt.call()) ? Text.literal(now.phase()) : Text.of("argocd.waiting");
       attempt.progress(
-          Map.of(
-              "line",
+          Map.of(),
+          Text.literal(
               AnswerLimits.message(
                   "%s: %s %s".formatted(shown, phase, Tree.text(now.state(), "message")).strip())));
       if (clock.instant().isAfter(until)) {

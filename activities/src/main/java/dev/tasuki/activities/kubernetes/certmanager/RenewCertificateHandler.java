@@ -145,14 +145,16 @@ public record RenewCertificateHandler(KubernetesClients clients, InstantSource c
       Text state =
           isIssuing(now)
               ? Text.literal(AnswerLimits.message(issuing(now, "message")))
-              : Text.of("waits-cert-manager");
-      Text stands = Text.of("certificate", input.namespace() + "/" + input.certificate(), state);
+              : Text.of("certificate.waiting");
+      Text stands =
+          Text.of(
+              "certificate.renewal-state", input.namespace() + "/" + input.certificate(), state);
       if (clock.instant().isAfter(until)) {
         throw new RunbookException(
             RunbookError.OUTCOME_UNKNOWN,
             Text.of("renewal.late", stands, input.within().toSeconds()));
       }
-      attempt.progress(Map.of("line", stands.english()));
+      attempt.progress(Map.of(), stands);
       attempt.pause(BETWEEN_LOOKS);
     }
   }

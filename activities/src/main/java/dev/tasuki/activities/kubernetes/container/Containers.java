@@ -71,7 +71,7 @@ final class Containers {
   }
 
   /** In one line, what the pod does or waits for. */
-  static String state(Pod pod) {
+  static Text state(Pod pod) {
     String phase = pod.getStatus() == null ? "" : FlatFields.text(pod.getStatus().getPhase(), 60);
     return statuses(pod).stream()
         .map(ContainerStatus::getState)
@@ -79,13 +79,14 @@ final class Containers {
         .map(ContainerState::getWaiting)
         .map(
             waiting ->
-                "%s, waits: %s %s"
-                    .formatted(
-                        phase,
-                        FlatFields.text(waiting.getReason(), 60),
-                        FlatFields.text(FlatFields.message(waiting.getMessage()), 200)))
+                Text.of(
+                    "pod.waiting",
+                    phase,
+                    FlatFields.text(waiting.getReason(), 60)
+                        + " "
+                        + FlatFields.text(FlatFields.message(waiting.getMessage()), 200)))
         .findFirst()
-        .orElse(phase);
+        .orElse(Text.literal(phase));
   }
 
   static boolean runs(Pod pod, String container) {

@@ -59,7 +59,7 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
   }
 
   private Output send(Input input, RunningContainer container, List<String> argv, Attempt attempt) {
-    attempt.progress(Map.of("line", AnswerLimits.text("runs " + argv + " in pod " + input.pod())));
+    attempt.progress(Map.of(), AnswerLimits.text(Text.of("exec.running", argv, input.pod())));
     ExecSocket.Ended ended = run(input, container, argv, attempt);
     refuseAnother(input, container, attempt);
     return new Output(
@@ -112,7 +112,7 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
       // The reason may be the server's or Tasuki's own, so it has no key.
       String reason = FlatFields.text(ended.reason(), FlatFields.TEXT);
       throw new RunbookException(
-          RunbookError.OUTCOME_UNKNOWN, Text.of("command.no-exit-code", reason).english());
+          RunbookError.OUTCOME_UNKNOWN, Text.of("command.no-exit-code", reason));
     }
     return ended;
   }
@@ -145,7 +145,7 @@ public record ExecHandler(KubernetesClients clients, PodWorks works, InstantSour
       for (Throwable cause = e; cause != null; cause = cause.getCause()) {
         if (cause instanceof WebSocketHandshakeException refused) {
           throw new KubernetesClientException(
-              "no connection to the container was made", refused.getResponse().code(), null);
+              Text.of("exec.not-connected").english(), refused.getResponse().code(), null);
         }
       }
       throw KubernetesClientException.launderThrowable(e);

@@ -75,7 +75,7 @@ public record PodLogsHandler(KubernetesClients clients, PodWorks works)
               "logs.not-found",
               input.namespace(),
               input.pod(),
-              Text.unkeyed(input.selector().isEmpty() ? "" : " that fits \"selector\"")));
+              input.selector().isEmpty() ? "" : Text.of("logs.fits-selector")));
     }
     return pods.stream()
         .sorted(Comparator.comparing(pod -> pod.getMetadata().getName()))

@@ -89,7 +89,9 @@ public record PodWorks(PodWork allowed, Optional<PayloadStore> store) {
             what,
             name,
             namespace,
-            namespaces.isEmpty() ? Text.of("all-but-those") : String.join(", ", namespaces)));
+            namespaces.isEmpty()
+                ? Text.of("namespaces.all-but-system")
+                : String.join(", ", namespaces)));
   }
 
   static RunbookException refused(Text why) {

@@ -42,9 +42,7 @@ record RunningContainer(Pod pod, String uid, String container) {
           Text.of("container.ambiguous", namespace, name, String.join(", ", all), container));
     }
     if (!Containers.runs(pod, which)) {
-      throw invalid(
-          Text.of(
-              "container.stopped", which, namespace, name, Text.unkeyed(Containers.state(pod))));
+      throw invalid(Text.of("container.stopped", which, namespace, name, Containers.state(pod)));
     }
     return new RunningContainer(pod, pod.getMetadata().getUid(), which);
   }

@@ -151,7 +151,7 @@ final class StepJob {
   private record Begun(Job job, boolean now) {}
 
   private Begun begin() {
-    attempt.progress(Map.of("line", "makes " + shown()));
+    attempt.progress(Map.of(), Text.of("apply.makes", shown()));
     attempt.fence();
     try {
       return new Begun(at().create(), true);
@@ -185,10 +185,10 @@ final class StepJob {
   private Text different(Job found) {
     Map<String, String> theirs = found.getMetadata().getAnnotations();
     if (theirs == null || !attempt.call().made(theirs.getOrDefault(TOKEN, ""))) {
-      return Text.of("not-made-by");
+      return Text.of("job.of-another-step");
     }
     String digest = job.getMetadata().getAnnotations().getOrDefault(DIGEST, "");
-    return digest.equals(theirs.get(DIGEST)) ? Text.EMPTY : Text.of("made-by-step");
+    return digest.equals(theirs.get(DIGEST)) ? Text.EMPTY : Text.of("job.other-spec");
   }
 
   private Optional<Job> read() {
@@ -250,13 +250,14 @@ final class StepJob {
             pods.stream().findFirst());
       }
       attempt.progress(
-          Map.of(
-              "line",
-              AnswerLimits.text(
-                  "%s: %s"
-                      .formatted(
-                          shown(),
-                          pods.isEmpty() ? "has no pod yet" : Containers.state(pods.getFirst())))));
+          Map.of(),
+          AnswerLimits.text(
+              Text.join(
+                  ": ",
+                  shown(),
+                  pods.isEmpty()
+                      ? Text.of("job.without-pod")
+                      : Containers.state(pods.getFirst()))));
       if (clock.instant().isAfter(until)) {
         throw unknown(Text.of("job.overdue", shown()));
       }

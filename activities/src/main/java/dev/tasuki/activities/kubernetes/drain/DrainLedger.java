@@ -5,6 +5,7 @@ import dev.tasuki.activities.kubernetes.view.PodFields;
 import dev.tasuki.activity.Attempt;
 import dev.tasuki.catalogue.kubernetes.node.DrainNode.Evicted;
 import dev.tasuki.values.message.ShortList;
+import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -102,8 +103,7 @@ final class DrainLedger {
     Set<String> named = new TreeSet<>(before);
     named.addAll(asked);
     progress.put(NAMED, named.stream().limit(NAMED_MOST).toList());
-    progress.put("line", line(open));
-    attempt.progress(progress);
+    attempt.progress(progress, line(open));
   }
 
   List<Evicted> evicted() {
@@ -115,20 +115,20 @@ final class DrainLedger {
         .toList();
   }
 
-  private String line(Collection<DrainedPod> open) {
-    String count = "%d of %d pods are gone".formatted(meant - open.size(), meant);
-    List<String> waiting =
+  private Text line(Collection<DrainedPod> open) {
+    Text count = Text.of("drain.progress", meant - open.size(), meant);
+    List<Text> waiting =
         open.stream()
             .filter(drained -> !drained.budget().isEmpty())
             .map(
                 drained ->
-                    "%s waits for budget %s (%s)"
-                        .formatted(
-                            PodFields.nameOf(drained.pod()),
-                            drained.budget(),
-                            AnswerLimits.text(drained.reason())))
+                    Text.of(
+                        "drain.waits-for-budget",
+                        PodFields.nameOf(drained.pod()),
+                        drained.budget(),
+                        AnswerLimits.text(drained.reason())))
             .toList();
-    return waiting.isEmpty() ? count : count + "; " + String.join("; ", ShortList.of(waiting, 3));
+    return waiting.isEmpty() ? count : count.then(Text.sentences(ShortList.ofTexts(waiting, 3)));
   }
 
   private static String key(Pod pod) {

@@ -102,7 +102,7 @@ final class PodFilters {
       String version = String.valueOf(controller.get().getApiVersion());
       if (!version.startsWith("apps/")) {
         // Such as OpenKruise's, which kubectl looks for among those of Kubernetes and misses.
-        return new Verdict.Leave(Text.of("managed-by-daemonset", name, version));
+        return new Verdict.Leave(Text.of("drain.daemon-set-pod", name, version));
       }
       if (daemonSetExists(pod, name)) {
         return new Verdict.Leave(Text.of("drain.daemonset", name));

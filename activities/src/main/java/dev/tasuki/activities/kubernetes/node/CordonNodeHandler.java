@@ -31,7 +31,7 @@ public record CordonNodeHandler(KubernetesClients clients) implements ObjectHand
     }
     return Prepared.change(
         Nodes.identity(node),
-        List.of(Text.of("cordon", input.node())),
+        List.of(Text.of("cordon.no-new-pods", input.node())),
         () -> {
           new NodePatch(clients).send(node, true, mark, attempt);
           return new Output(true, uid, mark);

@@ -105,10 +105,11 @@ public record NodeLogsHandler(KubernetesClients clients, Uploads uploads, Instan
       }
       boolean running = !Tree.map(capture(now.get()), "state", "running").isEmpty();
       attempt.progress(
-          Map.of(
-              "line",
-              "logs of node %s: %s"
-                  .formatted(input.node(), running ? "are packed" : "wait for the node's agent")));
+          Map.of(),
+          Text.of(
+              "node.logs.state",
+              input.node(),
+              running ? Text.of("node-logs.packing") : Text.of("node-logs.waiting")));
       attempt.pause(BETWEEN_LOOKS);
     }
   }

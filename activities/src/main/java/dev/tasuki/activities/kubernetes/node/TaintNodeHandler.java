@@ -38,7 +38,7 @@ public record TaintNodeHandler(KubernetesClients clients) implements ObjectHandl
       boolean ours = owner.equals(mark);
       return Prepared.nothing(
           Nodes.identity(read),
-          List.of(Text.of("nothing", Text.of("taint.there", whose(owner)))),
+          List.of(Text.of("effect.changes-nothing", Text.of("taint.there", whose(owner)))),
           output(ours, ours ? "" : whose(owner).english(), read, read),
           ours);
     }
@@ -59,7 +59,7 @@ public record TaintNodeHandler(KubernetesClients clients) implements ObjectHandl
           default -> Text.of("taint.schedule");
         };
     return Text.of(
-        "taint",
+        "taint.adding",
         taint.shown(),
         input.node(),
         OUT_OF_SERVICE.equals(taint.key()) ? Text.of("taint.detaches", pods) : pods);
@@ -74,7 +74,7 @@ public record TaintNodeHandler(KubernetesClients clients) implements ObjectHandl
     if (value.isPresent() && !value.get().equals(input.value())) {
       throw new RunbookException(
           RunbookError.TARGET_CONFLICT,
-          Text.of("node-taint-with", input.node(), input.key(), value.get(), input.value()));
+          Text.of("taint.other-value", input.node(), input.key(), value.get(), input.value()));
     }
     return value.isPresent();
   }

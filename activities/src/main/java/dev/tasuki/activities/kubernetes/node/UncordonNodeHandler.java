@@ -33,7 +33,7 @@ public record UncordonNodeHandler(KubernetesClients clients)
     }
     return Prepared.change(
         facts(node),
-        List.of(Text.of("uncordon", input.node())),
+        List.of(Text.of("cordon.takes-pods-again", input.node())),
         () -> {
           attempt.sending();
           new NodePatch(clients).send(node.get(), false, null, attempt);

@@ -38,7 +38,7 @@ public record UntaintNodeHandler(KubernetesClients clients)
     Map<String, Object> patch = new Taints(read.get()).without(taint(input));
     return Prepared.change(
             facts(read),
-            List.of(Text.of("untaint", input.node(), taint(input).shown())),
+            List.of(Text.of("taint.removing", input.node(), taint(input).shown())),
             () -> {
               attempt.sending();
               return output("", read, Optional.of(node.merge(read.get(), patch, "")));

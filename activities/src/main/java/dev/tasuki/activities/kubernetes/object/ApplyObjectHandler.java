@@ -27,7 +27,7 @@ import java.util.TreeMap;
 /** Makes an object be as a manifest says. */
 public record ApplyObjectHandler(KubernetesClients clients)
     implements ObjectHandler<Input, Output>, FieldHandler<Input, Output> {
-  private static final String CREATES = "there is none; it is made";
+  private static final String CREATES = Text.of("apply.creates").english();
   private static final int MOST_TAKEN = 100;
   private static final String UID = "uid";
 
@@ -99,8 +99,7 @@ public record ApplyObjectHandler(KubernetesClients clients)
             throw conflict(input, plan.taken(), Text.of("apply.needs-gate"));
           }
           attempt.progress(
-              Map.of(
-                  UID, plan.uid(), "line", "makes %s as wanted".formatted(place(input).shown())));
+              Map.of(UID, plan.uid()), Text.of("apply.applying", place(input).shown()));
           return output(plan, send(input, plan, attempt));
         });
   }
@@ -157,7 +156,7 @@ public record ApplyObjectHandler(KubernetesClients clients)
       return Effects.of(effects, Effects.data(ObjectDifferences.of(plan.manifest())));
     }
     if (plan.found().get().getMetadata().getDeletionTimestamp() != null) {
-      effects.add(Text.of("deleting", what));
+      effects.add(Text.of("object.already-deleting", what));
     }
     effects.add(Text.of(plan.fields().isEmpty() ? "apply.same" : "apply.changes", what));
     return Effects.of(effects, Effects.data(plan.fields()));

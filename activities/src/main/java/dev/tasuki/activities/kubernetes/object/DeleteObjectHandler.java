@@ -50,7 +50,8 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
     Asked before = new Asked(attempt.call().hint().map(hint -> Tree.text(hint, ASKED)).orElse(""));
     Function<Asked, Outcome<Output>> waiting = asked -> gone(input, attempt, object, asked);
     if (found.isEmpty()) {
-      return Prepared.awaited(facts, List.of(Text.of("gone", what)), () -> before, waiting);
+      return Prepared.awaited(
+          facts, List.of(Text.of("delete.already-gone", what)), () -> before, waiting);
     }
     GenericKubernetesResource there = found.get();
     String uid = there.getMetadata().getUid();
@@ -73,7 +74,7 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
     }
     refuseUnexpected(input, there);
     new RunProtections(there, place(input), attempt).checkDeletion();
-    List<Text> lines = new ArrayList<>(List.of(Text.of("deletes", what, uid)));
+    List<Text> lines = new ArrayList<>(List.of(Text.of("delete.with-uid", what, uid)));
     lines.addAll(ServingPods.deletedWith(there, propagation(input).equals("Orphan")));
     lines.add(whatItOwns(input));
     return Prepared.awaited(
@@ -81,7 +82,7 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
             effects(there, lines),
             () -> {
               String version = there.getMetadata().getResourceVersion();
-              attempt.progress(Map.of(ASKED, version, "line", "deletes %s".formatted(what)));
+              attempt.progress(Map.of(ASKED, version), Text.of("delete.deleting", what));
               boolean sent = object.delete(there, propagation(input), grace(input));
               return sent ? new Asked(version) : before;
             },
@@ -94,12 +95,8 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
     Optional<GenericKubernetesResource> left = approved(object.find(), input);
     while (left.isPresent() && clock.instant().isBefore(end)) {
       attempt.progress(
-          Map.of(
-              ASKED,
-              asked.version(),
-              "line",
-              "%s is being deleted%s"
-                  .formatted(place(input).shown(), held(finalizers(left.get())))));
+          Map.of(ASKED, asked.version()),
+          beingDeleted(place(input).shown(), finalizers(left.get())));
       attempt.pause(PAUSE);
       left = approved(object.find(), input);
     }
@@ -116,7 +113,7 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
 
   private static List<Text> effects(GenericKubernetesResource there, List<Text> first) {
     return Effects.of(
-        first, finalizers(there).stream().map(name -> Text.of("finalizer", name)).toList());
+        first, finalizers(there).stream().map(name -> Text.of("delete.finalizer", name)).toList());
   }
 
   private static Text whatItOwns(Input input) {
@@ -161,10 +158,6 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
         .toList();
   }
 
-  private static String held(List<String> finalizers) {
-    return finalizers.isEmpty() ? "" : ", held by " + String.join(", ", finalizers);
-  }
-
   private RunbookException another(Input input, String uid) {
     return new RunbookException(
         RunbookError.TARGET_CONFLICT,
@@ -196,5 +189,11 @@ public record DeleteObjectHandler(KubernetesClients clients, InstantSource clock
 
   private static Optional<Long> grace(Input input) {
     return input.gracePeriod().map(Duration::toSeconds);
+  }
+
+  private static Text beingDeleted(String object, List<String> finalizers) {
+    return finalizers.isEmpty()
+        ? Text.of("object.terminating", object)
+        : Text.of("delete.held-by-finalizers", object, String.join(", ", finalizers));
   }
 }

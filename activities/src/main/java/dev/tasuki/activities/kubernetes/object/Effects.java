@@ -28,7 +28,8 @@ public final class Effects {
     return lines.size() <= shown
         ? lines
         : Stream.concat(
-                lines.stream().limit(shown), Stream.of(Text.of("more", lines.size() - shown)))
+                lines.stream().limit(shown),
+                Stream.of(Text.of("list.and-more", lines.size() - shown)))
             .toList();
   }
 

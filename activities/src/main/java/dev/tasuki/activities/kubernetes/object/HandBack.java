@@ -107,11 +107,10 @@ final class HandBack {
       if (!REFUSALS.contains(e.getCode())) {
         throw e;
       }
-      String line = Text.of("helm.not-handed-back", changed.place().shown(), e.getCode()).english();
+      Text line = Text.of("helm.not-handed-back", changed.place().shown(), e.getCode());
       LOG.warn("{}: {}", attempt.call().run().workflowId(), line);
       Map<String, Object> progress = new TreeMap<>(attempt.lastProgress());
-      progress.put("line", line);
-      attempt.progress(progress);
+      attempt.progress(progress, line);
       return Optional.empty();
     }
   }

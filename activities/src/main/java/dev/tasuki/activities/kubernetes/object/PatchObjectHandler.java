@@ -63,7 +63,7 @@ public record PatchObjectHandler(KubernetesClients clients)
         plan.facts(),
         Effects.of(List.of(Text.of("apply.changes", what)), Effects.data(plan.fields())),
         () -> {
-          attempt.progress(Map.of("uid", uid, "line", "changes " + shown));
+          attempt.progress(Map.of("uid", uid), Text.of("patch.changing", shown));
           return output(
               true,
               found,

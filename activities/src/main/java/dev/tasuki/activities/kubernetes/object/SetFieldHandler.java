@@ -74,7 +74,7 @@ public record SetFieldHandler(KubernetesClients clients)
         facts,
         Effects.of(List.of(Text.of("apply.changes", place.shown())), Effects.data(fields)),
         () -> {
-          attempt.progress(Map.of("uid", uid, "line", "changes " + place.shown()));
+          attempt.progress(Map.of("uid", uid), Text.of("patch.changing", place.shown()));
           List<String> replaced =
               ChangeMark.replaced(input.field(), at(found, input.field()), at(then, input.field()));
           object.merge(found, Reverts.marked(patch, found, replaced, attempt), "");

@@ -47,22 +47,16 @@ public record WaitForHandler(KubernetesClients clients, InstantSource clock)
         return output(read, Duration.between(began, now));
       }
       Text stands =
-          Text.of(
-              "wait.state",
-              place(input).shown(),
-              Text.unkeyed(what(input)),
-              AnswerLimits.text(is),
-              wanted);
+          Text.of("wait.state", place(input).shown(), what(input), AnswerLimits.text(is), wanted);
       if (!now.isBefore(until)) {
         Text last =
             since.isPresent()
-                ? Text.of("not-yet-for", stands, input.stableFor().toSeconds())
+                ? Text.of("wait.not-yet-stable", stands, input.stableFor().toSeconds())
                 : stands;
         throw new RunbookException(
             RunbookError.STEP_LATE, Text.of("wait.late", last, input.within().toSeconds()));
       }
-      attempt.progress(
-          Map.of(BEGAN, began.toString(), "line", AnswerLimits.text(stands.english())));
+      attempt.progress(Map.of(BEGAN, began.toString()), AnswerLimits.text(stands));
       attempt.pause(BETWEEN_LOOKS);
     }
   }
@@ -116,12 +110,14 @@ public record WaitForHandler(KubernetesClients clients, InstantSource clock)
   }
 
   /** What is looked at; exactly one thing. */
-  private static String what(Input input) {
-    List<String> asked =
+  private static Text what(Input input) {
+    List<Text> asked =
         Stream.of(
-                input.gone() ? "whether it is there" : "",
-                input.condition().isEmpty() ? "" : "condition " + input.condition(),
-                input.field())
+                input.gone() ? Text.of("wait.for-existence") : Text.EMPTY,
+                input.condition().isEmpty()
+                    ? Text.EMPTY
+                    : Text.of("wait.for-condition", input.condition()),
+                Text.literal(input.field()))
             .filter(text -> !text.isEmpty())
             .toList();
     if (asked.size() != 1) {

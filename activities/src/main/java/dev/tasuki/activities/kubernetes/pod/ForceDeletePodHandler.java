@@ -42,7 +42,7 @@ public record ForceDeletePodHandler(KubernetesClients clients)
       String node = noted.map(hint -> Tree.text(hint, NODE)).orElse("");
       return Prepared.nothing(
               approvalFacts(input, Optional.empty()),
-              List.of(Text.of("nothing", Text.of("pod.other", input.uid()))),
+              List.of(Text.of("effect.changes-nothing", Text.of("pod.other", input.uid()))),
               new Output(noted.isPresent(), node, List.of()),
               noted.isPresent())
           .afterLoss(Resumed.approved(attempt.call()));
@@ -55,7 +55,8 @@ public record ForceDeletePodHandler(KubernetesClients clients)
     effects.add(machine.isPresent() ? Text.of("pod.quiet", node) : Text.of("pod.nodeless", node));
     if (!finalizers(pod.get()).isEmpty()) {
       effects.add(
-          Text.of("finalizers", String.join(", ", AnswerLimits.some(finalizers(pod.get())))));
+          Text.of(
+              "pod.has-finalizers", String.join(", ", AnswerLimits.some(finalizers(pod.get())))));
     }
     return Prepared.inSteps(
         approvalFacts(input, machine), () -> effects, () -> forget(input, place, node, attempt));
@@ -64,13 +65,8 @@ public record ForceDeletePodHandler(KubernetesClients clients)
   private static Outcome<Output> forget(
       Input input, OneObject place, String node, Attempt attempt) {
     attempt.progress(
-        Map.of(
-            "uid",
-            input.uid(),
-            NODE,
-            node,
-            "line",
-            "force-deletes pod %s/%s".formatted(input.namespace(), input.pod())));
+        Map.of("uid", input.uid(), NODE, node),
+        Text.of("progress.pod.forgets", input.namespace() + "/" + input.pod()));
     boolean changed = place.deleteAnyVersion(input.uid(), "Background", Optional.of(0L));
     List<String> finalizers =
         ofThatUid(input, place.find())

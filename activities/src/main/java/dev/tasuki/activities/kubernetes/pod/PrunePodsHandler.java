@@ -81,15 +81,8 @@ public record PrunePodsHandler(KubernetesClients clients, InstantSource clock)
     }
     for (Pod pod : pods) {
       attempt.progress(
-          Map.of(
-              DELETED,
-              AnswerLimits.some(deleted),
-              COUNT,
-              count,
-              ASKED,
-              key(pod),
-              "line",
-              Text.of("prune.progress", count, pod.getMetadata().getName()).english()));
+          Map.of(DELETED, AnswerLimits.some(deleted), COUNT, count, ASKED, key(pod)),
+          Text.of("prune.progress", count, pod.getMetadata().getName()));
       if (deleted(pod, attempt)) {
         deleted.add(pod.getMetadata().getName());
         count++;

@@ -93,8 +93,7 @@ public record QuarantinePodsHandler(KubernetesClients clients)
       boolean now = put(quarantine, name, read.get().getMetadata().getUid(), attempt);
       changed |=
           now || Metadata.annotation(read.get(), QuarantinePods.OWNER_ANNOTATION).equals(mark);
-      attempt.progress(
-          Map.of("line", Text.of("quarantine.progress", held.size(), there.size()).english()));
+      attempt.progress(Map.of(), Text.of("quarantine.progress", held.size(), there.size()));
     }
     return new Outcome<>(new Output(changed, quarantine.policyName(), held, gone), changed);
   }

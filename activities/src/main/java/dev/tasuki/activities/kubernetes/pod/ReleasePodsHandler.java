@@ -49,7 +49,7 @@ public record ReleasePodsHandler(KubernetesClients clients)
 
   private static List<Text> effects(Quarantine quarantine, List<GenericKubernetesResource> held) {
     return held.isEmpty()
-        ? List.of(Text.of("nothing", Text.of("quarantine.none")))
+        ? List.of(Text.of("effect.changes-nothing", Text.of("quarantine.none")))
         : held.stream().map(pod -> effect(quarantine, pod)).toList();
   }
 
@@ -70,8 +70,7 @@ public record ReleasePodsHandler(KubernetesClients clients)
     for (String name : there.keySet()) {
       if (quarantine.holds(there.get(name)) && !released.contains(name)) {
         released.add(name);
-        attempt.progress(
-            Map.of(RELEASED, released, "line", Text.of("release.progress", name).english()));
+        attempt.progress(Map.of(RELEASED, released), Text.of("release.progress", name));
       }
       letOut(quarantine, name, attempt);
     }

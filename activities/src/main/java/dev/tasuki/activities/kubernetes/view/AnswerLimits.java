@@ -3,6 +3,7 @@ package dev.tasuki.activities.kubernetes.view;
 import dev.tasuki.catalogue.answer.Masks;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,6 +32,10 @@ public final class AnswerLimits {
   /** At most 200 characters of it. */
   public static String text(String text) {
     return ShortText.of(text, TEXT);
+  }
+
+  public static Text text(Text text) {
+    return text.cut(TEXT);
   }
 
   /**

@@ -78,11 +78,9 @@ record FreshPods(
         return Optional.of(Text.of("fresh.late", patience.toSeconds(), waitsFor(fresh)));
       }
       Map<String, Object> progress = new TreeMap<>(attempt.lastProgress());
-      progress.put(
-          "line",
-          Text.of("fresh.progress", ready.size(), fresh.size(), seen.serving(now).size())
-              .english());
-      attempt.progress(progress);
+      attempt.progress(
+          progress,
+          Text.of("fresh.progress", ready.size(), fresh.size(), seen.serving(now).size()));
       attempt.pause(LOOK_EVERY);
     }
   }

@@ -85,7 +85,7 @@ public record RestartHandler(KubernetesClients clients, InstantSource clock)
     if (Tree.yes(workload, "spec", "paused") && !pausedByThisRun(workload, attempt)) {
       throw new RunbookException(
           RunbookError.TARGET_INVALID,
-          Text.of("rollout.is-paused", place.shown(), Text.of("restarted")));
+          Text.of("rollout.is-paused", place.shown(), Text.of("verb.restarted")));
     }
     long atOnce = input.kind().equals(Kind.DEPLOYMENT.word()) ? Workloads.unavailable(workload) : 1;
     if (atStake

@@ -59,7 +59,7 @@ record RolloutChange(
 
   private static RolloutChange restart(
       ObjectPlace place, GenericKubernetesResource read, Attempt attempt) {
-    refusePaused(place, read, Text.of("restarted"));
+    refusePaused(place, read, Text.of("verb.restarted"));
     String token = attempt.call().token();
     String stamp =
         Tree.text(Workloads.template(read), "metadata", "annotations", Rollout.RESTARTED_BY);
@@ -89,7 +89,7 @@ record RolloutChange(
       GenericKubernetesResource read,
       Attempt attempt,
       Revisions revisions) {
-    refusePaused(place, read, Text.of("rolled-back"));
+    refusePaused(place, read, Text.of("verb.rolled-back"));
     String token = attempt.call().token();
     String mark = Metadata.annotation(read, Rollout.ROLLED_BACK_BY);
     // What came before the latest is another one once it is rolled back: the mark tells.
@@ -205,7 +205,12 @@ record RolloutChange(
 
   private static RolloutChange nothing(GenericKubernetesResource read, Text because) {
     return new RolloutChange(
-        Map.of(), uid(read), List.of(Text.of("nothing", because)), false, because.english(), 0);
+        Map.of(),
+        uid(read),
+        List.of(Text.of("effect.changes-nothing", because)),
+        false,
+        because.english(),
+        0);
   }
 
   private static SortedMap<String, Object> uid(GenericKubernetesResource read) {

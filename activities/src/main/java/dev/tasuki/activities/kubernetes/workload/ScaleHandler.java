@@ -54,7 +54,10 @@ public record ScaleHandler(KubernetesClients clients)
       Output output = output(ours, before.orElse(now), scaledBy, read, read);
       return Prepared.inSteps(
               facts(read, scaledBy),
-              () -> effects(Text.of("nothing", Text.of("replicas.already", now)), scaledBy),
+              () ->
+                  effects(
+                      Text.of("effect.changes-nothing", Text.of("replicas.already", now)),
+                      scaledBy),
               () -> ours ? marked(output, input, mark) : new Outcome<>(output, false))
           .afterLoss(Resumed.facts(attempt.call(), Scale.UID, uid));
     }
@@ -68,7 +71,7 @@ public record ScaleHandler(KubernetesClients clients)
             facts(read, scaledBy),
             effects,
             () -> {
-              attempt.progress(Map.of("uid", uid, PREVIOUS, now, "line", effect.english()));
+              attempt.progress(Map.of("uid", uid, PREVIOUS, now), effect);
               GenericKubernetesResource after = workload.merge(whole, patch(input), "scale");
               return output(true, now, scaledBy, read, after);
             },
@@ -93,7 +96,9 @@ public record ScaleHandler(KubernetesClients clients)
   }
 
   private static List<Text> effects(Text effect, String scaledBy) {
-    return scaledBy.isEmpty() ? List.of(effect) : List.of(effect, Text.of("scaler", scaledBy));
+    return scaledBy.isEmpty()
+        ? List.of(effect)
+        : List.of(effect, Text.of("scale.has-autoscaler", scaledBy));
   }
 
   private static SortedMap<String, Object> facts(GenericKubernetesResource read, String scaledBy) {
@@ -108,7 +113,7 @@ public record ScaleHandler(KubernetesClients clients)
 
   private Text effect(Input input, long now) {
     return Text.of(
-        input.replicas() == 0 ? "replicas.none" : "replicas",
+        input.replicas() == 0 ? "replicas.none" : "scale.from-to",
         place(input).shown(),
         now,
         input.replicas());

@@ -48,11 +48,10 @@ record ScaleMark(OneObject workload, ObjectPlace place, Attempt attempt) {
       if (!REFUSALS.contains(e.getCode())) {
         throw e;
       }
-      String line = Text.of("object.not-marked", place.shown(), e.getCode()).english();
+      Text line = Text.of("object.not-marked", place.shown(), e.getCode());
       LOG.warn("{}: {}", attempt.call().run().workflowId(), line);
       Map<String, Object> progress = new TreeMap<>(attempt.lastProgress());
-      progress.put("line", line);
-      attempt.progress(progress);
+      attempt.progress(progress, line);
       return Optional.empty();
     }
   }

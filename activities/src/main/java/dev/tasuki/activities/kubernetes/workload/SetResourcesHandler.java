@@ -22,6 +22,7 @@ import dev.tasuki.catalogue.kubernetes.workload.SetResources.Input;
 import dev.tasuki.catalogue.kubernetes.workload.SetResources.Output;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -59,7 +60,7 @@ public record SetResourcesHandler(KubernetesClients clients, InstantSource clock
     List<Text> effects = new ArrayList<>();
     effects.add(
         seen.toChange().isEmpty()
-            ? Text.of("nothing", Text.of("resources.already"))
+            ? Text.of("effect.changes-nothing", Text.of("resources.already"))
             : seen.effect());
     effects.addAll(seen.stake());
     effects.addAll(Effects.first(SHOWN, seen.toChange().stream().map(Holder::shown).toList()));
@@ -71,13 +72,8 @@ public record SetResourcesHandler(KubernetesClients clients, InstantSource clock
     Map<String, Object> noted =
         earlier.orElseGet(
             () ->
-                Map.of(
-                    "uid",
-                    seen.uid(),
-                    BEFORE,
-                    seen.before().amounts(),
-                    "line",
-                    seen.effect().english()));
+                LiveLine.addTo(
+                    Map.of("uid", seen.uid(), BEFORE, seen.before().amounts()), seen.effect()));
     return Prepared.awaited(
             seen.facts(attempt),
             effects,

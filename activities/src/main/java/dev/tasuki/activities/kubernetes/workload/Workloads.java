@@ -97,9 +97,9 @@ final class Workloads {
   /** How its pods are replaced when its template changes. */
   static Text manner(GenericKubernetesResource workload) {
     return switch (strategy(workload)) {
-      case "OnDelete" -> Text.of("each-when-somebody");
-      case "Recreate" -> Text.of("all-at-once");
-      default -> Text.of("few-at-time");
+      case "OnDelete" -> Text.of("strategy.on-delete");
+      case "Recreate" -> Text.of("strategy.recreate");
+      default -> Text.of("strategy.rolling");
     };
   }
 }

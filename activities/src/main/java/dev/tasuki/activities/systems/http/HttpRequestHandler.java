@@ -75,7 +75,7 @@ public final class HttpRequestHandler implements PreparingHandler<Input, Output>
     if (DeclaredRequest.reads(input.method())) {
       return Prepared.inSteps(
           Map.of(),
-          () -> List.of(Text.of("reads")),
+          () -> List.of(Text.of("effect.reads-only")),
           () ->
               new Outcome<>(
                   KeptAnswer.ofRead(client.name(), request.readOnce(input.allowNotFound())),
@@ -147,7 +147,7 @@ public final class HttpRequestHandler implements PreparingHandler<Input, Output>
     }
     Map<String, Object> before = lost.lastProgress();
     if (before.containsKey(SENT_TO) && !before.equals(way(client, declared))) {
-      return new ProbeAnswer.CannotTell(Text.of("request.moved", before.get(SENT_TO)).english());
+      return new ProbeAnswer.CannotTell(Text.of("request.moved", before.get(SENT_TO)));
     }
     SystemRequest request = request(client, "GET", probe.get().filled(input.params()));
     input.query().forEach(request::query);

@@ -15,7 +15,7 @@ final class ProbeVerdict {
   private ProbeVerdict() {}
 
   static ProbeAnswer of(Input lost, String probe, RawAnswer found) {
-    ProbeAnswer notYet = new ProbeAnswer.DidNotHappen(Text.of("request.absent", probe).english());
+    ProbeAnswer notYet = new ProbeAnswer.DidNotHappen(Text.of("request.absent", probe));
     if (lost.method().equals("DELETE")) {
       return found.notFound() ? happened(found) : notYet;
     }
@@ -34,7 +34,7 @@ final class ProbeVerdict {
         return notYet;
       }
     }
-    return new ProbeAnswer.CannotTell(Text.of("request.unclear", probe).english());
+    return new ProbeAnswer.CannotTell(Text.of("request.unclear", probe));
   }
 
   private static ProbeAnswer happened(RawAnswer found) {

@@ -7,6 +7,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -59,7 +60,7 @@ record PlainMail(String from, List<String> to, String subject, String body, Stri
       return message;
     } catch (MessagingException e) {
       throw new RunbookException(
-          RunbookError.INPUT_INVALID, Text.of("mail.unwritable", e.getMessage()), e);
+          RunbookError.INPUT_INVALID, Text.of("mail.unwritable", CauseText.message(e)), e);
     }
   }
 

@@ -73,7 +73,7 @@ public record SilenceHandler(MonitoringApis apis) implements PreparingHandler<In
         .filter(silence -> StepMarks.hasToken(silence.text("/comment"), lost.call()))
         .max(Comparator.comparing(silence -> silence.instant("/endsAt")))
         .map(silence -> StepMarks.found(output(silence, true)))
-        .orElse(new ProbeAnswer.DidNotHappen(Text.of("silence.absent").english()));
+        .orElse(new ProbeAnswer.DidNotHappen(Text.of("silence.absent")));
   }
 
   /** Empty if Alertmanager does not list the run's alert: the run does not know its labels. */

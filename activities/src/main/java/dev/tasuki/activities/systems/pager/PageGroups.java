@@ -9,8 +9,9 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.activity.ActivityNames;
 import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.ShortText;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +24,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Pages groups, each by its own routing key. May be repeated: the same key is the same alert. */
@@ -82,7 +82,7 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
                         trigger(
                             group,
                             request.key(),
-                            request.summary(),
+                            request.summaryText(),
                             console.run(request.run().workflowId())),
                     threads));
       }
@@ -98,7 +98,7 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
         if (!(e.getCause() instanceof RunbookException cause)) {
           throw e;
         }
-        failed.add(new Paged.Failed(page.getKey(), String.valueOf(cause.getMessage())));
+        failed.add(new Paged.Failed(page.getKey(), CauseText.message(cause)));
         again |= cause.error().category().passing();
       }
     }
@@ -109,19 +109,19 @@ public final class PageGroups implements EngineActivity<PageRequest, Paged> {
     return result;
   }
 
-  private static String report(Paged result) {
-    return Stream.of(
-            result.groups().stream().map(group -> "%s was paged".formatted(group)),
-            result.without().stream()
-                .map(group -> "%s has no pager in tasuki.yml".formatted(group)),
-            result.failed().stream().map(Paged.Failed::why))
-        .flatMap(Function.identity())
-        .collect(Collectors.joining("; "));
+  private static Text report(Paged result) {
+    return Text.sentences(
+        Stream.of(
+                result.groups().stream().map(group -> Text.of("notice.paged", group)),
+                result.without().stream().map(group -> Text.of("notice.no-pager", group)),
+                result.failed().stream().map(Paged.Failed::whyText))
+            .flatMap(Function.identity())
+            .toList());
   }
 
   /** Pages one group; false if it has no pager. */
-  public boolean trigger(String group, String page, String summary, Optional<String> link) {
-    String line = ShortText.of(Sentences.in(summary, language), PagerDutyEvents.LONGEST_SUMMARY);
+  public boolean trigger(String group, String page, Text summary, Optional<String> link) {
+    String line = ShortText.of(summary.in(language), PagerDutyEvents.LONGEST_SUMMARY);
     Map<String, Object> payload =
         Map.of("summary", line, "source", "tasuki", "severity", "critical");
     Optional<String> key = keys.of(group);

@@ -65,8 +65,7 @@ public record CallPhoneHandler(Systems systems, AwsCalls aws, Addressees people)
           // A run that an earlier release began repeats this step without a probe.
           String id =
               placed(attempt).orElseGet(() -> service.place(number, message, language, attempt));
-          attempt.progress(
-              Map.of("line", line.english(), "call", id, "token", attempt.call().token()));
+          attempt.progress(Map.of("call", id, "token", attempt.call().token()), line);
           return SystemFailure.afterChange(() -> awaitEnd(service, id, attempt));
         });
   }
@@ -79,7 +78,7 @@ public record CallPhoneHandler(Systems systems, AwsCalls aws, Addressees people)
       Output end = service(input, lost).end(id, lost).orElseThrow(() -> goesOn(id));
       return new ProbeAnswer.Happened(new ActionAnswer(Json.tree(end), true));
     }
-    return new ProbeAnswer.CannotTell(Text.of("phone.id-lost", input.person()).english());
+    return new ProbeAnswer.CannotTell(Text.of("phone.id-lost", input.person()));
   }
 
   private static Optional<String> placed(Attempt attempt) {

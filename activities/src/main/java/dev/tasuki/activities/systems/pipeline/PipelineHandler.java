@@ -96,14 +96,14 @@ public final class PipelineHandler implements PreparingHandler<Input, Output> {
         ? rerun(project, input.id(), attempt)
         : Prepared.inSteps(
             Map.of(),
-            () -> List.of(Text.of("reads")),
+            () -> List.of(Text.of("effect.reads-only")),
             () -> new Outcome<>(read(project.pipelines(), input, attempt), false));
   }
 
   private static Output read(Pipelines pipelines, Input input, Attempt attempt) {
     Execution run = pipelines.get(input.id());
     while (input.op().equals(RunPipeline.WAIT) && !run.finished()) {
-      attempt.progress(Map.of("line", Text.of("pipeline.state", run.id(), run.status()).english()));
+      attempt.progress(Map.of(), Text.of("pipeline.state", run.id(), run.status()));
       attempt.pause(BETWEEN_LOOKS);
       run = pipelines.get(input.id());
     }
@@ -153,8 +153,8 @@ public final class PipelineHandler implements PreparingHandler<Input, Output> {
         .orElse(new ProbeAnswer.CannotTell(notShown(project)));
   }
 
-  private static String notShown(Project project) {
-    return Text.of("pipeline.unseen", project.client().name(), project.name()).english();
+  private static Text notShown(Project project) {
+    return Text.of("pipeline.unseen", project.client().name(), project.name());
   }
 
   private Project project(Input input, Attempt attempt) {

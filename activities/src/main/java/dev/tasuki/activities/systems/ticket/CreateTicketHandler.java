@@ -51,8 +51,8 @@ public record CreateTicketHandler(Trackers trackers) implements PreparingHandler
       return StepMarks.found(new Output(true, there.get().id(), there.get().url()));
     }
     return tracker.showsAllSince(StepMarks.earliest(lost.call()))
-        ? new ProbeAnswer.DidNotHappen(Text.of("ticket.absent", label).english())
+        ? new ProbeAnswer.DidNotHappen(Text.of("ticket.absent", label))
         : new ProbeAnswer.CannotTell(
-            Text.of("ticket.lag", tracker.client().name(), label, tracker.project()).english());
+            Text.of("ticket.lag", tracker.client().name(), label, tracker.project()));
   }
 }

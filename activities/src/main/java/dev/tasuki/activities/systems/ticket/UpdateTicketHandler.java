@@ -42,7 +42,7 @@ public record UpdateTicketHandler(Trackers trackers) implements PreparingHandler
   public ProbeAnswer probe(Input input, Attempt lost) {
     return missing(trackers.ofTicket(input.id(), lost), input, lost.call()).isEmpty()
         ? StepMarks.found(new Output(true))
-        : new ProbeAnswer.DidNotHappen(Text.of("ticket.lacks", input.id()).english());
+        : new ProbeAnswer.DidNotHappen(Text.of("ticket.lacks", input.id()));
   }
 
   private static List<SystemRequest> missing(Tracker tracker, Input input, ActionCall call) {

@@ -8,6 +8,7 @@ import dev.tasuki.configuration.targets.PodWork;
 import dev.tasuki.runs.payload.PayloadMemory;
 import dev.tasuki.runs.payload.PayloadStore;
 import dev.tasuki.runs.payload.PayloadStoreException;
+import dev.tasuki.values.message.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ class PodWorksTest {
         new PayloadStore() {
           @Override
           public String put(byte[] bytes) throws PayloadStoreException {
-            throw new PayloadStoreException("no room");
+            throw new PayloadStoreException(Text.literal("no room"));
           }
 
           @Override

@@ -14,6 +14,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.notice.PageRequest;
 import dev.tasuki.protocol.notice.Paged;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +62,10 @@ final class PageGroupsTest {
             pager.url(), Outbound.UNSET, Locale.ENGLISH, PageGroupsTest::key, ConsoleLinks.OFF)
         .run(
             new PageRequest(
-                new RunReference("run", "first", "drain"), "key", List.of(groups), "Fire"));
+                new RunReference("run", "first", "drain"),
+                "key",
+                List.of(groups),
+                Text.literal("Fire")));
   }
 
   @Test
@@ -71,7 +75,7 @@ final class PageGroupsTest {
     assertThat(paged.groups()).containsExactly("@chiefs");
     assertThat(paged.without()).containsExactly("@without");
     assertThat(paged.failed())
-        .extracting(Paged.Failed::sentence)
+        .extracting(failed -> failed.sentence().english())
         .satisfiesExactly(
             refused -> assertThat(refused).startsWith("@refused was not reached").contains("400"),
             unset -> assertThat(unset).isEqualTo("@unset was not reached: DBA_KEY is not set"));

@@ -8,7 +8,6 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.doctor.Checkup;
 import dev.tasuki.protocol.doctor.Diagnosis;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
 import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.CauseText;
 import java.io.IOException;
@@ -143,7 +142,7 @@ public final class Ways {
       }
       cause = "HTTP " + status;
     } catch (IOException e) {
-      cause = Sentences.in(CauseText.of(e), language);
+      cause = CauseText.of(e).in(language);
     }
     return Diagnosis.degraded(
         part,

@@ -146,7 +146,7 @@ final class InputValue {
                 input.name(),
                 action,
                 field.name(),
-                Text.unkeyed(field.description())),
+                Text.ofContract(field.description())),
             Text.of("input.field-missing.hint", field.name(), field.example()));
       }
     }

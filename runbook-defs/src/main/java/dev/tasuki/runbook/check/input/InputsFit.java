@@ -74,7 +74,7 @@ public final class InputsFit implements Rule {
           "action.input-missing-described",
           action,
           input.name(),
-          Text.unkeyed(input.description()));
+          Text.ofContract(input.description()));
     }
 
     private void unknown(ActionContract<?, ?> contract, Choice.Unknown unknown) {

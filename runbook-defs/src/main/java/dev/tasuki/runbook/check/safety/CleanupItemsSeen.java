@@ -70,7 +70,7 @@ public final class CleanupItemsSeen implements Rule {
     subject.warning(
         RunbookError.UNUSED,
         subject.sources().place(action, "action"),
-        Text.of("cleanup.unread", Text.unkeyed(left), unread, action.name()),
+        Text.of("cleanup.unread", Text.ofContract(left), unread, action.name()),
         hint);
   }
 

@@ -28,9 +28,9 @@ public final class ChangeWords {
 
   public static boolean canBeUndone(Text undo) {
     return !undo.isEmpty()
-        && !undo.equals(Text.of("none.2"))
-        && undo.argumentOf("none", 0).isEmpty()
-        && undo.argumentOf("not-needed", 0).isEmpty();
+        && !undo.equals(Text.of("value.none"))
+        && undo.argumentOf("undo.none-because", 0).isEmpty()
+        && undo.argumentOf("undo.not-needed", 0).isEmpty();
   }
 
   /** Whether a change can be undone, and why not; without the names of actions. */
@@ -39,11 +39,11 @@ public final class ChangeWords {
     if (canBeUndone(undo)) {
       return messages.text("undo.possible");
     }
-    Optional<Text> needless = undo.argumentOf("not-needed", 0);
+    Optional<Text> needless = undo.argumentOf("undo.not-needed", 0);
     if (needless.isPresent()) {
       return messages.text("undo.needless", needless.get().in(language));
     }
-    String why = undo.argumentOf("none", 0).map(it -> it.in(language)).orElse("");
+    String why = undo.argumentOf("undo.none-because", 0).map(it -> it.in(language)).orElse("");
     return messages.text("undo.none", why).strip();
   }
 

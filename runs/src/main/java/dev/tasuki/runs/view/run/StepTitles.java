@@ -19,47 +19,58 @@ public final class StepTitles {
   /** By key, the argument that is a step's path, perhaps with what it works on behind it. */
   private static final Map<String, List<Integer>> STEPS =
       Map.ofEntries(
-          Map.entry("attempt", List.of(0)),
-          Map.entry("began-without-approval", List.of(0)),
-          Map.entry("break-glass-at", List.of(0)),
-          Map.entry("cannot-be-asked", List.of(0)),
-          Map.entry("changed-alone-these", List.of(1)),
-          Map.entry("changed-inputs-at", List.of(1)),
+          Map.entry("attempt.numbered", List.of(0)),
+          Map.entry("contain-first.note", List.of(0)),
+          Map.entry("break-glass.note", List.of(0)),
+          Map.entry("approval.blocked", List.of(0)),
+          Map.entry("retry.only-this-step", List.of(1)),
+          Map.entry("retry.inputs-changed", List.of(1)),
           Map.entry("close.under-way", List.of(0)),
           Map.entry("close.unknown", List.of(0)),
-          Map.entry("diagnosed-nothing-changed", List.of(0)),
+          Map.entry("ending.diagnosed", List.of(0)),
           Map.entry("diagnosis.unchecked", List.of(0)),
-          Map.entry("dry-run-stops", List.of(0)),
-          Map.entry("held-at-waits", List.of(0)),
+          Map.entry("dry-run.stops", List.of(0)),
+          Map.entry("now.held", List.of(0)),
           Map.entry("known-after", List.of(0)),
-          Map.entry("let-pass-freeze", List.of(1)),
-          Map.entry("lock-no-name", List.of(0)),
-          Map.entry("needs-what-would", List.of(0)),
-          Map.entry("not-part-what", List.of(0)),
-          Map.entry("nothing-read-what", List.of(0)),
+          Map.entry("order.freeze-passed", List.of(1)),
+          Map.entry("lock.name-lost", List.of(0)),
+          Map.entry("dry-run.needs-output", List.of(0)),
+          Map.entry("approval.not-covered", List.of(0)),
+          Map.entry("by-hand.no-fields", List.of(0)),
           Map.entry("now.runs", List.of(0)),
           Map.entry("now.undoes", List.of(0)),
-          Map.entry("question-at-closed", List.of(0)),
+          Map.entry("decision.run-ending", List.of(0)),
           Map.entry("refused.approved", List.of(0)),
           Map.entry("refused.closed", List.of(0)),
           Map.entry("refused.denied", List.of(0)),
           Map.entry("refused.expired", List.of(0)),
           Map.entry("refused.preparing", List.of(0)),
           Map.entry("retry.anew", List.of(1)),
-          Map.entry("review-break-glass", List.of(0)),
-          Map.entry("run-asks-nothing", List.of(0)),
-          Map.entry("run-over-cannot", List.of(0)),
-          Map.entry("run-set-back-earlier-point", List.of(0)),
+          Map.entry("retry.inputs-unchangeable", List.of(0)),
+          Map.entry("break-glass.review-failed", List.of(0)),
+          Map.entry("decision.unknown-gate", List.of(0)),
+          Map.entry("undo.child-over", List.of(0)),
+          Map.entry("reset.may-have-acted", List.of(0)),
           Map.entry("run.accepted", List.of(0)),
           Map.entry("run.lost.switch", List.of(0)),
           Map.entry("run.undo-failed", List.of(0)),
           Map.entry("run.unknown", List.of(0)),
-          Map.entry("take-back-may", List.of(0, 1)),
-          Map.entry("what-comes-finally", List.of(0)));
+          Map.entry("undo.may-harm", List.of(0, 1)),
+          Map.entry("undo.finally-failed", List.of(0)));
 
   /** By key, the argument that lists paths with commas, perhaps in brackets. */
   private static final Map<String, Integer> LISTS =
-      Map.of("changed-alone-these", 2, "left", 0, "left-as.2", 1, "retry.looks", 1, "unknown", 0);
+      Map.of(
+          "retry.only-this-step",
+          2,
+          "ending.left-changed",
+          0,
+          "ending.with-left-changes",
+          1,
+          "retry.looks",
+          1,
+          "ending.unknown-changes",
+          0);
 
   /** Their first argument is a path, and the name of an input or a fact behind it. */
   private static final Set<String> FACTS = Set.of("fact.changed", "fact.new");
@@ -69,7 +80,13 @@ public final class StepTitles {
 
   /** What holds such messages. Further inside, a word in front of a colon is somebody else's. */
   private static final Set<String> AROUND_A_MESSAGE =
-      Set.of(" · ", " ", "incident-lists-last", "left-as.2", "now.ended", "run.nothing-changed");
+      Set.of(
+          " · ",
+          " ",
+          "incident.run-shortened",
+          "ending.with-left-changes",
+          "now.ended",
+          "run.nothing-changed");
 
   /** These quote the last message of a child run, whose steps are not those of this run. */
   private static final Set<String> OF_A_CHILD =

@@ -6,6 +6,7 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.sandbox.aws.wire.WireModels;
 import dev.tasuki.sandbox.aws.wire.WireOperation;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import dev.tasuki.values.problem.ProblemRenderer;
 import dev.tasuki.values.problem.Problems;
@@ -82,8 +83,9 @@ public final class AwsScenario {
       Problems problems, List<SourceText> sources, Locale language) {
     return new RunbookException(
         RunbookError.FILE_NOT_SOUND,
-        Messages.of(AwsScenario.class, language).text("unsound")
-            + "\n"
-            + ProblemRenderer.text(problems.sorted(), new SourceTexts(sources), language));
+        Text.literal(
+            Messages.of(AwsScenario.class, language).text("unsound")
+                + "\n"
+                + ProblemRenderer.text(problems.sorted(), new SourceTexts(sources), language)));
   }
 }

@@ -9,6 +9,8 @@ import dev.tasuki.sandbox.aws.wire.MemberTrees;
 import dev.tasuki.sandbox.aws.wire.WireCall;
 import dev.tasuki.sandbox.fake.LoopbackHttp.Response;
 import dev.tasuki.sandbox.fake.Moment;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -77,7 +79,7 @@ public final class ScenarioSimulator {
       } catch (IllegalArgumentException e) {
         throw new RunbookException(
             RunbookError.FILE_NOT_SOUND,
-            "%s:%d: %s".formatted(step.place().file(), step.place().line(), e.getMessage()),
+            Text.join(": ", step.place().file() + ":" + step.place().line(), CauseText.message(e)),
             e);
       }
     }

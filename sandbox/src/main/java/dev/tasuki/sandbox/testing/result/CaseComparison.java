@@ -9,6 +9,7 @@ import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.testing.AskedTriggers;
 import dev.tasuki.sandbox.testing.Observed;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problems;
 import dev.tasuki.values.type.DurationText;
 import dev.tasuki.values.yaml.TypedJson;
@@ -88,7 +89,7 @@ public final class CaseComparison {
       String service = String.valueOf(called.get("service"));
       written =
           AwsSpelling.inInput(inputs, service, String.valueOf(called.get("operation")), twice);
-      twice.sorted().forEach(one -> findings.add(Finding.failure(one.place(), one.message())));
+      twice.sorted().forEach(one -> findings.add(Finding.failure(one.place(), one.text())));
     }
     named("inputs." + path, new Wanted<>(written, wanted.place()), called);
   }
@@ -120,7 +121,7 @@ public final class CaseComparison {
         new CaseComparison(
             new Observed(
                 Optional.empty(),
-                String.join("; ", found.failures()),
+                Text.sentences(found.failures()).english(),
                 List.of(),
                 List.of(),
                 List.of(),
@@ -135,8 +136,7 @@ public final class CaseComparison {
     expect.message().ifPresent(comparison::message);
     Optional<Wanted<YamlNode>> starts = expect.starts();
     if (starts.isEmpty()) {
-      comparison.findings.add(
-          Finding.failure(test.place(), "a case with an \"alert\" expects \"starts\""));
+      comparison.findings.add(Finding.failure(test.place(), Text.of("test.alert-needs-starts")));
     } else if (!(starts.get().value() instanceof YamlNode.Mapping)) {
       comparison.texts(
           "starts",
@@ -144,9 +144,12 @@ public final class CaseComparison {
           "false",
           found.starts().isEmpty() ? "false" : Json.write(found.starts()));
     } else if (found.starts().isEmpty()) {
-      String why = String.join("; ", found.failures());
+      String why = Text.sentences(found.failures()).english();
       comparison.texts(
-          "starts", starts.get(), "a run", why.isEmpty() ? "no trigger fits" : "nothing: " + why);
+          "starts",
+          starts.get(),
+          "a run",
+          why.isEmpty() ? Text.of("test.no-trigger").english() : "nothing: " + why);
     } else {
       comparison.named("starts", starts.get(), found.starts().getFirst());
     }
@@ -181,7 +184,7 @@ public final class CaseComparison {
               what,
               "[" + String.join(", ", expected) + "]",
               "[" + String.join(", ", actual) + "]",
-              difference(expected, actual)));
+              difference(expected, actual).stream().map(Text::literal).toList()));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.testing.result;
 
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.TreeMap;
 public final class CaseLog {
   private final List<Done> done = new ArrayList<>();
   private final List<String> asked = new ArrayList<>();
-  private final List<String> failures = new ArrayList<>();
+  private final List<Text> failures = new ArrayList<>();
   private boolean still;
 
   /** A call that succeeded; of what a person did, the inputs are not known. */
@@ -38,7 +39,7 @@ public final class CaseLog {
   }
 
   /** Something that fails the case, whatever it expects. */
-  public synchronized void failure(String what) {
+  public synchronized void failure(Text what) {
     if (!failures.contains(what)) {
       failures.add(what);
     }
@@ -52,7 +53,7 @@ public final class CaseLog {
     return List.copyOf(asked);
   }
 
-  public synchronized List<String> failures() {
+  public synchronized List<Text> failures() {
     return List.copyOf(failures);
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.testing.result;
 
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Place;
 import java.util.List;
 
@@ -12,12 +13,12 @@ import java.util.List;
  *     too much, or a sentence
  */
 public record Finding(
-    Place place, String what, String expected, String actual, List<String> difference) {
+    Place place, String what, String expected, String actual, List<Text> difference) {
   public Finding {
     difference = List.copyOf(difference);
   }
 
-  static Finding failure(Place place, String sentence) {
+  static Finding failure(Place place, Text sentence) {
     return new Finding(place, "", "", "", List.of(sentence));
   }
 }

@@ -1,5 +1,6 @@
 package dev.tasuki.sandbox.testing.result;
 
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -101,7 +102,7 @@ public final class JunitReport {
   private static String message(CaseResult one) {
     Finding first = one.findings().getFirst();
     return first.what().isEmpty()
-        ? String.join(" ", first.difference())
+        ? Text.join(" ", first.difference()).english()
         : first.what() + ": " + first.expected() + " ≠ " + first.actual();
   }
 

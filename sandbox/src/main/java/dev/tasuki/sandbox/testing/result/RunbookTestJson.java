@@ -1,6 +1,7 @@
 package dev.tasuki.sandbox.testing.result;
 
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -62,7 +63,7 @@ public final class RunbookTestJson {
       told.put("line", finding.place().line());
       told.put("column", finding.place().column());
       if (finding.what().isEmpty()) {
-        told.put("message", String.join(" ", finding.difference()));
+        told.put("message", Text.join(" ", finding.difference()).english());
       } else {
         told.put("what", finding.what());
         told.put("expected", finding.expected());

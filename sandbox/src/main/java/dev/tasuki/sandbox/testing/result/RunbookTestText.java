@@ -6,7 +6,7 @@ import dev.tasuki.runs.view.RunText;
 import dev.tasuki.runs.view.RunView;
 import dev.tasuki.sandbox.testing.RunbookTestFile;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.Problem;
 import dev.tasuki.values.problem.ProblemRenderer;
 import java.time.Duration;
@@ -75,13 +75,13 @@ public final class RunbookTestText {
                       INDENT.repeat(2)
                           + at
                           + ": "
-                          + TerminalText.line(Sentences.in(line, messages.language()))));
+                          + TerminalText.line(line.in(messages.language()))));
       return lines;
     }
     lines.add(INDENT.repeat(2) + at + ": " + finding.what());
     lines.add(INDENT.repeat(3) + messages.text("expected", TerminalText.line(finding.expected())));
     lines.add(INDENT.repeat(3) + messages.text("actual", TerminalText.line(finding.actual())));
-    for (String line : finding.difference()) {
+    for (String line : Text.inEnglish(finding.difference())) {
       String code = line.startsWith("-") ? "31" : line.startsWith("+") ? "32" : "";
       lines.add(INDENT.repeat(4) + ink(code, line));
     }

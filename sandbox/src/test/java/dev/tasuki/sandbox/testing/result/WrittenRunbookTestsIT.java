@@ -6,6 +6,7 @@ import dev.tasuki.runbook.testing.RunbookTestCase;
 import dev.tasuki.sandbox.testing.RunbookTestFile;
 import dev.tasuki.sandbox.testing.RunbookTestRunner;
 import dev.tasuki.sandbox.testing.RunbookTestSuite;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ final class WrittenRunbookTestsIT {
 
   private static String said(Finding finding) {
     return finding.what().isEmpty()
-        ? "  " + String.join("; ", finding.difference())
+        ? "  " + Text.join("; ", finding.difference())
         : "  %s: expected %s, was %s"
             .formatted(finding.what(), finding.expected(), finding.actual());
   }

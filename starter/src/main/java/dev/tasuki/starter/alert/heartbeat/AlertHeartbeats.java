@@ -216,7 +216,7 @@ public final class AlertHeartbeats {
             heartbeat.alert(),
             "",
             Optional.empty(),
-            why(name, heartbeat).in(language),
+            Text.literal(why(name, heartbeat).in(language)),
             "tasuki alerts"),
         List.of("silence", name, overdue.get().toString()));
   }

@@ -73,7 +73,7 @@ final class DeadMansSwitch {
     } catch (RunbookException e) {
       return Optional.of(e.text());
     } catch (IOException | RuntimeException e) {
-      return Optional.of(Text.unkeyed(CauseText.of(e)));
+      return Optional.of(CauseText.of(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return problem;

@@ -36,7 +36,8 @@ record HmacCheck(HmacForm form, AlertDelivery post) {
         .noneMatch(
             expected -> shown.stream().anyMatch(one -> SecretComparison.same(one, expected)))) {
       throw new RunbookException(
-          RunbookError.UNAUTHENTICATED, Text.of("hmac", form.header(), form.signed()));
+          RunbookError.UNAUTHENTICATED,
+          Text.of("hmac.bad-signature", form.header(), form.signed()));
     }
     if (!form.timestampHeader().isEmpty()) {
       SignedTime.check(post.header(form.timestampHeader()), post.received(), SKEW);

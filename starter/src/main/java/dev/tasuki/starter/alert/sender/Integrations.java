@@ -47,7 +47,8 @@ public final class Integrations {
     Integration integration = integrations.get().get(name);
     if (integration == null || !admits(integration, headers)) {
       throw new RunbookException(
-          RunbookError.UNAUTHENTICATED, Text.of("no-integration-with", Bounded.line(name, 100)));
+          RunbookError.UNAUTHENTICATED,
+          Text.of("integration.unknown-token", Bounded.line(name, 100)));
     }
     return integration;
   }

@@ -14,6 +14,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.CharacterCodingException;
@@ -78,31 +79,30 @@ public record PostedJson(JsonNode node, String where) {
           return read;
         }
       }
-      throw unreadable("the body is not one JSON object or list");
+      throw unreadable(Text.of("body.one"));
     } catch (CharacterCodingException e) {
-      throw unreadable("the body is not encoded as UTF-8");
+      throw unreadable(Text.of("body.encoding"));
     } catch (StreamConstraintsException e) {
-      throw unreadable("the body is nested too deeply, or has too many or too long values");
+      throw unreadable(Text.of("body.deep"));
     } catch (IOException e) {
       // The parser's own message would quote the body.
-      throw unreadable("the body is no JSON, is cut off, or has a key twice");
+      throw unreadable(Text.of("body.broken"));
     }
   }
 
   /** The error for what cannot be read. */
-  public static RunbookException unreadable(String why) {
-    return new RunbookException(
-        RunbookError.USAGE_WRONG,
-        "the alert cannot be read: %s. See docs/operate/alert-sources.md for what this source has to send"
-            .formatted(why));
+  public static RunbookException unreadable(Text why) {
+    return new RunbookException(RunbookError.USAGE_WRONG, Text.of("alert.unreadable", why));
   }
 
   /** The error for a value that is not the expected one. */
   public RunbookException unexpected(String pointer, String expected) {
     return unreadable(
-        "the field %s is \"%s\", where %s is expected"
-            .formatted(
-                Bounded.line(where + pointer, 120), Bounded.line(text(pointer), 60), expected));
+        Text.of(
+            "field.wrong",
+            Bounded.line(where + pointer, 120),
+            Bounded.line(text(pointer), 60),
+            expected));
   }
 
   public PostedJson at(String pointer) {
@@ -128,7 +128,7 @@ public record PostedJson(JsonNode node, String where) {
   public String required(String pointer) {
     String text = text(pointer);
     if (text.isEmpty()) {
-      throw unreadable("the field %s is missing or empty".formatted(where + pointer));
+      throw unreadable(Text.of("field.missing", where + pointer));
     }
     return text;
   }
@@ -151,7 +151,7 @@ public record PostedJson(JsonNode node, String where) {
     JsonNode object = node.at(pointer);
     if ((has(pointer) && !object.isObject())
         || !object.valueStream().allMatch(JsonNode::isTextual)) {
-      throw unreadable("the field %s is no object of texts".formatted(where + pointer));
+      throw unreadable(Text.of("field.texts", where + pointer));
     }
     checkCount(object.size());
     SortedMap<String, String> fields = new TreeMap<>();
@@ -162,9 +162,7 @@ public record PostedJson(JsonNode node, String where) {
   /** Refuses too many labels: leaving some out could change what a trigger decides. */
   public static void checkCount(int labels) {
     if (labels > MOST_FIELDS) {
-      throw unreadable(
-          "it has %d labels or annotations, and at most %d are taken"
-              .formatted(labels, MOST_FIELDS));
+      throw unreadable(Text.of("alert.too-many-labels", labels, MOST_FIELDS));
     }
   }
 

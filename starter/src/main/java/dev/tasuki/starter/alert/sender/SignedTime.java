@@ -21,7 +21,7 @@ public final class SignedTime {
         .isEmpty()) {
       throw new RunbookException(
           RunbookError.UNAUTHENTICATED,
-          Text.of("time", Bounded.line(time, 40), DurationText.write(oldest)));
+          Text.of("signature.too-old", Bounded.line(time, 40), DurationText.write(oldest)));
     }
   }
 }

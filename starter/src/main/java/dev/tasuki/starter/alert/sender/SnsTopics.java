@@ -73,24 +73,20 @@ public final class SnsTopics {
   public String verify(AlertDelivery post) {
     PostedJson message = post.json();
     if (!message.has("/Signature")) {
-      throw refused("the message has no signature of SNS; turn off raw message delivery");
+      throw refused(Text.of("sns.raw"));
     }
     String topic = message.text("/TopicArn");
     if (!post.settings().topics().contains(topic)) {
-      throw refused(
-          "the topic \"%s\" is not among the topics of this integration in tasuki.yml"
-              .formatted(Bounded.line(topic, 300)));
+      throw refused(Text.of("sns.topic", Bounded.line(topic, 300)));
     }
     SignedTime.check(message.text("/Timestamp"), post.received(), OLDEST);
     String version = message.text("/SignatureVersion");
     if (!version.equals("2") && !(version.equals("1") && post.settings().allowSha1())) {
-      throw refused(
-          "the signature is not of version 2; set the topic's attribute SignatureVersion to 2, or allow-sha1 in tasuki.yml");
+      throw refused(Text.of("sns.version"));
     }
     if (!signed(
         message, certificate(post, topic, message.text("/SigningCertURL")), post.received())) {
-      throw refused(
-          "the signature is not one that SNS made of this message with a valid certificate");
+      throw refused(Text.of("sns.signature"));
     }
     return message.required("/MessageId");
   }
@@ -122,9 +118,7 @@ public final class SnsTopics {
   private X509Certificate certificate(AlertDelivery post, String topic, String address) {
     String path = address.substring(Math.max(0, address.lastIndexOf('/')));
     if (!CERTIFICATE.matcher(path).matches() || !address.equals(atAws(topic) + path)) {
-      throw refused(
-          "\"%s\" is not the address of a certificate of %s"
-              .formatted(Bounded.line(address, 200), atAws(topic)));
+      throw refused(Text.of("sns.address", Bounded.line(address, 200), atAws(topic)));
     }
     try {
       return certificates.getUnchecked(endpoint(post, topic) + path);
@@ -193,9 +187,7 @@ public final class SnsTopics {
         throw unanswered(uri, Integer.toString(status));
       }
       if (status != 200) {
-        throw refused(
-            "SNS does not know the certificate or token of this message (HTTP %d)"
-                .formatted(status));
+        throw refused(Text.of("sns.unknown", status));
       }
       return answer.body();
     } catch (CompletionException e) {
@@ -204,12 +196,12 @@ public final class SnsTopics {
     }
   }
 
-  private static RunbookException unanswered(URI uri, String cause) {
+  private static RunbookException unanswered(URI uri, Object cause) {
     return new RunbookException(
         RunbookError.ALERTS_DEFERRED, Text.of("sns.away", uri.getHost(), cause));
   }
 
-  private static RunbookException refused(String why) {
+  private static RunbookException refused(Text why) {
     return new RunbookException(RunbookError.UNAUTHENTICATED, why);
   }
 }

@@ -2,6 +2,7 @@ package dev.tasuki.starter.alert.source;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.values.message.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -12,7 +13,7 @@ import java.util.function.Supplier;
  * @param unreadable why alerts of it could not be read, one text for each
  * @param leftOut by the sender, or since they are more than {@value #MOST}
  */
-public record AlertBatch(List<Alert> alerts, List<String> unreadable, int leftOut) {
+public record AlertBatch(List<Alert> alerts, List<Text> unreadable, int leftOut) {
   static final int MOST = 10_000;
 
   public AlertBatch {
@@ -27,7 +28,7 @@ public record AlertBatch(List<Alert> alerts, List<String> unreadable, int leftOu
   /** Gathers alerts. One that cannot be read does not lose the others. */
   static final class Gathering {
     private final List<Alert> alerts = new ArrayList<>();
-    private final List<String> unreadable = new ArrayList<>();
+    private final List<Text> unreadable = new ArrayList<>();
     private int beyond;
 
     void add(Supplier<AlertBuilder> alert) {
@@ -38,7 +39,7 @@ public record AlertBatch(List<Alert> alerts, List<String> unreadable, int leftOu
       try {
         alerts.add(alert.get().build());
       } catch (RunbookException e) {
-        unreadable.add(String.valueOf(e.getMessage()));
+        unreadable.add(e.text());
       }
     }
 

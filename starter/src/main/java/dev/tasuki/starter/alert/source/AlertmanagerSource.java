@@ -6,6 +6,7 @@ import dev.tasuki.starter.alert.sender.AlertDelivery;
 import dev.tasuki.starter.alert.sender.PostedJson;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.SortedMap;
@@ -45,7 +46,7 @@ class AlertmanagerSource implements AlertSource {
       }
     }
     if (!listed) {
-      throw PostedJson.unreadable("the field %s is missing or empty".formatted("/alerts"));
+      throw PostedJson.unreadable(Text.of("field.missing", "/alerts"));
     }
     return alerts.done(truncated);
   }

@@ -7,6 +7,7 @@ import dev.tasuki.runbook.trigger.AlertObject;
 import dev.tasuki.runbook.trigger.AlertSeverity;
 import dev.tasuki.starter.alert.sender.PostedJson;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import java.net.URLEncoder;
 import java.text.Normalizer;
 import java.time.Instant;
@@ -107,9 +108,7 @@ final class CloudWatchAlarms {
     ResourceName parts =
         ResourceName.parse(arn)
             .orElseThrow(
-                () ->
-                    PostedJson.unreadable(
-                        "\"%s\" is not the ARN of an alarm".formatted(Bounded.line(arn, 100))));
+                () -> PostedJson.unreadable(Text.of("alarm.invalid-arn", Bounded.line(arn, 100))));
     String account = metric.account().isEmpty() ? parts.account() : metric.account();
     String identity = alarm.contributor().isEmpty() ? arn : arn + "#" + alarm.contributor();
     SortedMap<String, String> dimensions = new TreeMap<>(metric.dimensions());

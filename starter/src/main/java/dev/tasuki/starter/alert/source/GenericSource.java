@@ -9,6 +9,8 @@ import dev.tasuki.starter.alert.sender.PostedJson;
 import dev.tasuki.starter.alert.sender.SignedTime;
 import dev.tasuki.starter.text.Bounded;
 import dev.tasuki.values.json.Json;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.values.type.Values;
 import java.time.Duration;
 import java.util.Comparator;
@@ -124,9 +126,7 @@ final class GenericSource implements AlertSource {
                             Values.text(value)
                                 .orElseThrow(
                                     () ->
-                                        PostedJson.unreadable(
-                                            "mapping.%s gives a list or a map, where text is expected"
-                                                .formatted(key)))));
+                                        PostedJson.unreadable(Text.of("mapping.not-text", key)))));
           }
         });
     PostedJson fields = json(values, "mapping");
@@ -170,7 +170,7 @@ final class GenericSource implements AlertSource {
       if (Expressions.lacksKey(e)) {
         return Optional.empty();
       }
-      throw PostedJson.unreadable(Bounded.line(String.valueOf(e.getMessage()), 500));
+      throw PostedJson.unreadable(Bounded.line(CauseText.message(e), 500));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.tasuki.starter.alert.source;
 
 import dev.tasuki.starter.alert.sender.AlertDelivery;
 import dev.tasuki.starter.alert.sender.PostedJson;
+import dev.tasuki.values.message.Text;
 import java.time.Duration;
 import java.util.function.Function;
 
@@ -17,10 +18,7 @@ record SqsSource(Function<String, AlertSource> sources) implements AlertSource {
         .content()
         .map(name -> sources.apply(name).read(post))
         .or(() -> SnsSource.ofAws(message, "", post.received()).map(AlertBatch::of))
-        .orElseThrow(
-            () ->
-                PostedJson.unreadable(
-                    "the message is not of SNS, CloudWatch or EventBridge, and the integration names no other content"));
+        .orElseThrow(() -> PostedJson.unreadable(Text.of("sqs.unknown-content")));
   }
 
   @Override

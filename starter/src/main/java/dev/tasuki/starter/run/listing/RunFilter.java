@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.view.RunState;
 import dev.tasuki.starter.text.Bounded;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.DurationText;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -60,8 +61,8 @@ public record RunFilter(
       Instant now) {
     return new RunFilter(
         state.map(RunFilter::state),
-        target.map(name -> quotable(name, "cluster or account")),
-        person.map(name -> quotable(name, "person or integration")),
+        target.map(name -> quotable(name, Text.of("noun.cluster-or-account"))),
+        person.map(name -> quotable(name, Text.of("filter.requester"))),
         since.map(text -> time(text, now)),
         until.map(text -> time(text, now)),
         page(page.orElse(1)));
@@ -70,7 +71,7 @@ public record RunFilter(
   /** The number of a page of any list; {@code USAGE_WRONG} if it can be none. */
   public static int page(int number) {
     if (number < 1 || number > MOST_PAGES) {
-      throw wrong("there is no page %d; expected 1 to %d".formatted(number, MOST_PAGES));
+      throw wrong(Text.of("filter.invalid-page", number, MOST_PAGES));
     }
     return number;
   }
@@ -95,12 +96,12 @@ public record RunFilter(
         .orElseThrow(
             () ->
                 wrong(
-                    "there is no state \"%s\"; expected one of: %s"
-                        .formatted(
-                            Bounded.line(word, 40),
-                            Arrays.stream(RunState.values())
-                                .map(RunState::word)
-                                .collect(Collectors.joining(", ")))));
+                    Text.of(
+                        "filter.unknown-state",
+                        Bounded.line(word, 40),
+                        Arrays.stream(RunState.values())
+                            .map(RunState::word)
+                            .collect(Collectors.joining(", ")))));
   }
 
   private static Instant time(String text, Instant now) {
@@ -111,22 +112,20 @@ public record RunFilter(
     try {
       return OffsetDateTime.parse(text).toInstant();
     } catch (DateTimeException e) {
-      throw wrong(
-          "\"%s\" is no time; expected one such as 2026-12-18T15:00:00+09:00, or how long ago, such as 2h"
-              .formatted(Bounded.line(text, 60)));
+      throw wrong(Text.of("filter.invalid-time", Bounded.line(text, 60)));
     }
   }
 
   /** A name that can stand in a query to Temporal. */
-  static String quotable(String name, String what) {
+  static String quotable(String name, Text what) {
     if (name.length() > 255
         || name.chars().anyMatch(c -> c == '\'' || c == '"' || c == '\\' || c < ' ')) {
-      throw wrong("\"%s\" is no name of a %s".formatted(Bounded.line(name, 60), what));
+      throw wrong(Text.of("filter.invalid-name", Bounded.line(name, 60), what));
     }
     return name;
   }
 
-  private static RunbookException wrong(String why) {
+  private static RunbookException wrong(Text why) {
     return new RunbookException(RunbookError.USAGE_WRONG, why);
   }
 }

@@ -165,7 +165,7 @@ public final class RunIndex {
       throw new RunbookException(
           RunbookError.RUN_UNKNOWN,
           Text.of(
-              "begins-ids-runs", text, found.size(), String.join(", ", ShortList.of(found, 5))));
+              "run.ambiguous-id", text, found.size(), String.join(", ", ShortList.of(found, 5))));
     }
     return found.getFirst();
   }
@@ -227,7 +227,7 @@ public final class RunIndex {
   /** Open runs on a target other than the given one, one line for each. */
   public List<String> openBeside(String id, String target, Predicate<ListedRun> visible) {
     try {
-      String place = RunFilter.quotable(target, "cluster or account");
+      String place = RunFilter.quotable(target, Text.of("noun.cluster-or-account"));
       List<String> open =
           find(
                   all -> all.open().on(place),
@@ -251,20 +251,19 @@ public final class RunIndex {
   }
 
   /** What Temporal knows of a run without any worker, in one line. */
-  public String known(String id) {
+  public Text known(String id) {
     WorkflowExecutionDescription run = temporal.describe(id);
     RunSummary summary = new ListedRun(run).summary();
     int pending = run.getRawDescription().getPendingActivitiesCount();
-    return "started "
-        + summary.started()
-        + " by "
-        + summary.requester()
-        + " on "
-        + summary.target()
-        + ", last known state "
-        + summary.state()
-        + summary.ended().map(at -> ", ended " + at).orElse("")
-        + (pending == 0 ? "" : ", " + pending + " activities under way or waiting for a worker");
+    Text started =
+        Text.of(
+            "run.last-known",
+            summary.started(),
+            summary.requester(),
+            summary.target(),
+            summary.state());
+    Text known = summary.ended().map(at -> Text.of("run.ended-at", started, at)).orElse(started);
+    return pending == 0 ? known : Text.of("run.pending-activities", known, pending);
   }
 
   private String line(ListedRun run) {

@@ -248,7 +248,8 @@ public final class RestoreWatch {
             Optional.empty(),
             forgottenRun.text().in(configuration.language()),
             "tasuki audit --run " + run.id(),
-            Optional.of(users)),
+            Optional.of(users),
+            Text.EMPTY),
         List.of(KIND, run.id()));
   }
 

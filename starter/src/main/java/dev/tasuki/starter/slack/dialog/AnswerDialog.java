@@ -68,7 +68,7 @@ record AnswerDialog(RunService service) {
       // Only the run knows the bounds of its fields; it names each field that is wrong in a line.
       Map<String, String> mistakes = new TreeMap<>();
       for (Text line : RefusalLines.of(e.text())) {
-        String why = ErrorText.of(e.error(), line.english(), visit.language());
+        String why = ErrorText.of(e.error(), line, visit.language());
         RefusalLines.field(line).ifPresent(name -> mistakes.put(ParameterFields.idOf(name), why));
       }
       if (mistakes.isEmpty()) {

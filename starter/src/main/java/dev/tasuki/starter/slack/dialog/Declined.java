@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.values.message.Messages;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.problem.ErrorText;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -40,7 +41,7 @@ public final class Declined extends RuntimeException {
   /** For the audit. */
   public RunbookException inEnglish() {
     return new RunbookException(
-        error, SlackText.shown(why(Messages.of(Declined.class, Locale.ENGLISH))));
+        error, Text.literal(SlackText.shown(why(Messages.of(Declined.class, Locale.ENGLISH)))));
   }
 
   private String why(Messages texts) {

@@ -9,7 +9,6 @@ import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.slack.run.RunMessage;
 import dev.tasuki.values.json.Json;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,7 +55,7 @@ public record PersonRequest(SlackRequest request, Person person, Person listed, 
 
   /** What a run answered. */
   SlackReply.Said said(Answer answer) {
-    String said = SlackText.said(Sentences.in(answer.message(), language()), 1000);
+    String said = SlackText.said(answer.messageText().in(language()), 1000);
     return SlackReply.Said.of(text(answer.counted() ? "counted" : "counted-before", said));
   }
 

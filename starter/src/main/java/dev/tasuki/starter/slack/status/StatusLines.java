@@ -10,7 +10,7 @@ import dev.tasuki.slack.blockkit.SlackText;
 import dev.tasuki.starter.console.PageWords;
 import dev.tasuki.starter.console.alert.AlertsPage;
 import dev.tasuki.values.message.Messages;
-import dev.tasuki.values.message.Sentences;
+import dev.tasuki.values.message.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ public final class StatusLines {
         freeze.places().isEmpty()
             ? words.text("status.everywhere")
             : said(String.join(", ", freeze.places())),
-        freeze.until().map(this::until).orElseGet(() -> sentence(freeze.when())),
+        freeze.until().map(this::until).orElseGet(() -> said(freeze.when())),
         said(freeze.by().orElse("tasuki.yml")),
         said(freeze.reason()));
   }
@@ -102,7 +102,7 @@ public final class StatusLines {
             .next()
             .map(at -> words.text("status.schedule.next", SlackText.date(at)))
             .orElse(""),
-        sentence(schedule.note()));
+        sentence(schedule.noteText()));
   }
 
   private String alert(AlertEntry entry) {
@@ -115,7 +115,7 @@ public final class StatusLines {
         SlackText.date(entry.last()),
         entry.count() > 1 ? words.text("alerts.times", entry.count()) : "",
         what.outcome().equals("unmatched") ? words.text("alerts.unmatched.about") : "",
-        sentence(entry.message()));
+        sentence(entry.messageText()));
   }
 
   private String until(Instant end) {
@@ -123,8 +123,8 @@ public final class StatusLines {
   }
 
   /** The starter's services give these sentences in English. */
-  private String sentence(String english) {
-    return said(Sentences.in(english, words.language()));
+  private String sentence(Text text) {
+    return said(text.in(words.language()));
   }
 
   private <T> List<String> rows(List<T> all, Function<T, String> row, String none) {

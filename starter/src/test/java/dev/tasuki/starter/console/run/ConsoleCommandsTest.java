@@ -166,6 +166,7 @@ final class ConsoleCommandsTest {
                     List.of(),
                     Optional.empty(),
                     List.of(new Shift("ben", NOW, NOW.plusSeconds(60))),
+                    List.of(),
                     List.of())),
             forms.turn(schedule(ScheduleSummary.State.ACTIVE)),
             forms.turn(schedule(ScheduleSummary.State.PAUSED))));
@@ -197,7 +198,8 @@ final class ConsoleCommandsTest {
         "",
         Optional.empty(),
         0,
-        0);
+        0,
+        Text.EMPTY);
   }
 
   private static Visit visit(Locale language) {

@@ -111,7 +111,7 @@ public final class IncidentMachine {
   public Answer order(IncidentRecord order, Instant now) {
     incident.now = now;
     if (memory.clicks.contains(click(order))) {
-      return new Answer(false, "This was already recorded.");
+      return new Answer(false, Text.of("incident.already-recorded"));
     }
     boolean commanded = incident.commands(order.person());
     plan(order).run();
@@ -121,22 +121,24 @@ public final class IncidentMachine {
       memory.clicks.removeFirst();
     }
     if (!commanded && incident.commands(order.person())) {
-      return new Answer(true, "You are now the incident commander.");
+      return new Answer(true, Text.of("incident.now-commander"));
     }
     return new Answer(true, outcome(order.command()));
   }
 
-  private String outcome(IncidentCommand command) {
+  private Text outcome(IncidentCommand command) {
     return switch (command) {
-      case IncidentCommand.SetSeverity _ -> "The severity is now %s.".formatted(memory.severity);
+      case IncidentCommand.SetSeverity _ -> Text.of("incident.severity-set", memory.severity);
       case IncidentCommand.HandOver _ when memory.offer.isPresent() ->
-          "Hand-over requested. You remain the commander until it is accepted.";
+          Text.of("incident.hand-over-requested");
       case IncidentCommand.News news ->
-          news.outside() ? "The customer update is recorded." : "The status update is recorded.";
-      case IncidentCommand.SetPhase _ -> "The new phase is recorded.";
-      case IncidentCommand.Close _ -> "The incident is now closed.";
-      case IncidentCommand.Sign _ -> "The report is now signed.";
-      default -> "It is recorded.";
+          news.outside()
+              ? Text.of("incident.customer-update-recorded")
+              : Text.of("incident.status-update-recorded");
+      case IncidentCommand.SetPhase _ -> Text.of("incident.phase-recorded");
+      case IncidentCommand.Close _ -> Text.of("incident.now-closed");
+      case IncidentCommand.Sign _ -> Text.of("incident.report-signed");
+      default -> Text.of("incident.recorded");
     };
   }
 
@@ -222,6 +224,7 @@ public final class IncidentMachine {
       memory.outbox.add(notice);
     }
     if (notice.round() > 0 && notice.kind() != IncidentNotice.Kind.CALL_OVER) {
+      // A signed report has the digest of the log, so a replay must write the same JSON.
       logOnce(Kind.REACHED, notice.way(), Text.unkeyed(String.join(", ", told.reached())));
       orders.calls.reached(notice, told.reached());
     }

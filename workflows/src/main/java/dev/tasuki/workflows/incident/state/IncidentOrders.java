@@ -202,7 +202,7 @@ final class IncidentOrders {
       List<Text> open =
           obstacles.stream().map(it -> IncidentWords.obstacle(it, memory.runs)).toList();
       List<Text> lines = new ArrayList<>(ShortList.ofTexts(open, LINKS));
-      lines.addFirst(Text.of("something-is-still-open-end-or-settle-it-first"));
+      lines.addFirst(Text.of("incident.open-items"));
       throw new RunbookException(RunbookError.CLOSING_REFUSED, Text.join("\n- ", lines));
     }
   }

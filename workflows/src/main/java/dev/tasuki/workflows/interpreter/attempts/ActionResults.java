@@ -50,11 +50,7 @@ final class ActionResults {
     step.reset = Optional.empty();
     step.code = Optional.empty();
     if (answer.flaw().isPresent()) {
-      run.ends.fail(
-          node,
-          RunbookError.EXPRESSION_INVALID,
-          Text.unkeyed(answer.flaw().get()),
-          StepState.FAILED);
+      run.ends.fail(node, RunbookError.EXPRESSION_INVALID, answer.flawText(), StepState.FAILED);
       return;
     }
     if (!answer.kept() && !node.aside()) {

@@ -79,7 +79,7 @@ final class Actions {
       return true;
     }
     step.look(run.calls.look(Purpose.LOOK, node.path, node, step.input));
-    step.say(Text.of("looks-whether-all"));
+    step.say(Text.of("approval.rechecking"));
     return false;
   }
 

@@ -134,7 +134,7 @@ final class FailedAttempts {
 
   private static Text whileSettling(CallFailure failure) {
     if (failure.reset().isPresent()) {
-      return Text.of("run-set-back-nothing");
+      return Text.of("attempt.after-reset");
     }
     return failure.lost()
         ? Text.of("run.settles")
@@ -158,7 +158,7 @@ final class FailedAttempts {
   /** The step was to stop, and this attempt did nothing; one before it still may have. */
   private void atRest(Node node, CallFailure failure) {
     if (run.step(node).unknown && run.facts(node).repeat() != Repeat.SAFE) {
-      lost.askWhatHappened(node, Text.of("earlier-attempt-lost"));
+      lost.askWhatHappened(node, Text.of("attempt.lost"));
     } else {
       run.ends.stopped(node, failure.message());
     }
@@ -166,7 +166,7 @@ final class FailedAttempts {
 
   /** A later attempt failed for good, and of an earlier one nobody knows what it did. */
   private void doubted(Node node, CallFailure failure) {
-    Text why = Text.of("earlier-attempt-lost-later", failure.code().id(), failure.message());
+    Text why = Text.of("attempt.lost-then-failed", failure.code().id(), failure.message());
     if (run.memory.follows(RuleChange.LOST_ATTEMPT_IS_ALWAYS_ASKED_ABOUT)
         || (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD)) {
       lost.askWhatHappened(node, why);
@@ -178,12 +178,13 @@ final class FailedAttempts {
   private void neverStarted(Node node) {
     StepMemory step = run.step(node);
     if (run.ends.stopping(node)) {
-      run.ends.stopped(node, Text.of("never-started"));
+      run.ends.stopped(node, Text.of("attempt.never-started"));
       return;
     }
     boolean expired = step.deadline.map(d -> !run.now.isBefore(d)).orElse(false);
     if (expired) {
-      run.ends.fail(node, RunbookError.NO_WORKER, Text.of("no-worker-took"), StepState.TIMED_OUT);
+      run.ends.fail(
+          node, RunbookError.NO_WORKER, Text.of("attempt.no-worker"), StepState.TIMED_OUT);
       return;
     }
     if (step.attempt > 0) {

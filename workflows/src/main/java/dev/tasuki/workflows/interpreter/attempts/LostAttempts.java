@@ -43,14 +43,14 @@ final class LostAttempts {
       try {
         probe(node, step, node.action().probe().get());
       } catch (RunbookException e) {
-        askWhatHappened(node, Text.of("probe-could-not", e.text()));
+        askWhatHappened(node, Text.of("lost-attempt.probe-not-sent", e.text()));
       }
       return;
     }
     switch (run.facts(node).repeat()) {
       case SAFE -> {
         if (run.ends.stopping(node)) {
-          run.ends.stopped(node, Text.of("interrupted-may-have"));
+          run.ends.stopped(node, Text.of("lost-attempt.interrupted"));
         } else {
           again(node);
         }
@@ -65,7 +65,7 @@ final class LostAttempts {
         }
       }
       case PROBE -> probe(node, step);
-      case ASK -> askWhatHappened(node, Text.of("cannot-be-looked", lost(step)));
+      case ASK -> askWhatHappened(node, Text.of("lost-attempt.uncheckable", lost(step)));
     }
   }
 
@@ -79,7 +79,7 @@ final class LostAttempts {
 
   private static Text lost(StepMemory step) {
     if (step.reset.isPresent()) {
-      return Text.of("run-set-back.2");
+      return Text.of("lost-attempt.after-reset");
     }
     return step.lastAnswer()
         .map(said -> Text.of("run.last-failed", said))
@@ -130,7 +130,7 @@ final class LostAttempts {
         didNotHappen(node, Text.of("part.does-not-hold", probe.happened().text()));
       }
     } catch (RunbookException e) {
-      askWhatHappened(node, Text.of("probe-cannot-be", e.text()));
+      askWhatHappened(node, Text.of("probe.unreadable", e.text()));
     }
   }
 
@@ -156,7 +156,7 @@ final class LostAttempts {
     StepMemory step = run.step(node);
     boolean late = step.deadline.map(d -> !run.now.isBefore(d)).orElse(false);
     if (late && step.unknown) {
-      askWhatHappened(node, Text.of("last-attempt-lost-time"));
+      askWhatHappened(node, Text.of("lost-attempt.out-of-time"));
       return;
     }
     actions.attempt(node);
@@ -165,8 +165,8 @@ final class LostAttempts {
   void probed(Node node, ProbeAnswer answer) {
     switch (answer) {
       case ProbeAnswer.Happened happened -> results.answered(node, happened.answer());
-      case ProbeAnswer.DidNotHappen did -> didNotHappen(node, Text.unkeyed(did.because()));
-      case ProbeAnswer.CannotTell cannot -> askWhatHappened(node, Text.unkeyed(cannot.because()));
+      case ProbeAnswer.DidNotHappen did -> didNotHappen(node, did.becauseText());
+      case ProbeAnswer.CannotTell cannot -> askWhatHappened(node, cannot.becauseText());
     }
   }
 
@@ -177,7 +177,7 @@ final class LostAttempts {
       step.began = false;
     }
     if (run.ends.stopping(node)) {
-      run.ends.stopped(node, Text.of("did-not-happen.2", because));
+      run.ends.stopped(node, Text.of("lost-attempt.did-not-happen", because));
     } else if (step.reset.isPresent()) {
       resets.cleared(node);
     } else {
@@ -186,7 +186,7 @@ final class LostAttempts {
   }
 
   void probeFailed(Node node, CallFailure failure) {
-    askWhatHappened(node, Text.of("look-effect-failed", failure.message()));
+    askWhatHappened(node, Text.of("lost-attempt.probe-failed", failure.message()));
   }
 
   void askWhatHappened(Node node, Text because) {

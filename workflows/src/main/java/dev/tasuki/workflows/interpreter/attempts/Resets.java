@@ -34,7 +34,7 @@ final class Resets {
     boolean news = run.memory.resets.add(reset);
     step.reset = Optional.of(reset);
     if (news) {
-      run.note(Text.of("run-set-back-earlier", reset));
+      run.note(Text.of("reset.note", reset));
       locks.lost();
       for (var gate : List.copyOf(run.memory.gates.entrySet())) {
         voids(run.tree.node(gate.getKey()), gate.getValue());
@@ -64,7 +64,7 @@ final class Resets {
         node,
         Hold.Kind.RESET,
         RunbookError.RUN_RESET,
-        Text.of("run-set-back-earlier-point", run.label(node)),
+        Text.of("reset.may-have-acted", run.label(node)),
         true);
   }
 

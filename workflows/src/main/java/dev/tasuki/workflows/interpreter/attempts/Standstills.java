@@ -107,7 +107,7 @@ final class Standstills {
     if (!(step.phase() instanceof StepPhase.Switched)) {
       return;
     }
-    Text why = Text.of("nobody-could-be", step.detail(), failure.message());
+    Text why = Text.of("pause.watch-failed", step.detail(), failure.message());
     if (node.aside()) {
       run.ends.fail(node, RunbookError.SWITCHES_UNKNOWN, why, StepState.FAILED);
     } else {

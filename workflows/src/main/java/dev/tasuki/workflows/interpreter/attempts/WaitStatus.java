@@ -96,7 +96,7 @@ final class WaitStatus {
   }
 
   private Text holding(Instant since) {
-    return Text.of("holds-since-must", since, ValueText.of(run.duration(node, until.stable())));
+    return Text.of("wait.holds-since", since, ValueText.of(run.duration(node, until.stable())));
   }
 
   private Text seen(Expression condition) {

@@ -14,12 +14,15 @@ public final class Clicks {
     this.run = run;
   }
 
-  public Optional<String> told(String clickId, Person person) {
-    return Optional.ofNullable(run.memory.clicks.get(name(clickId, person)));
+  public Optional<Text> told(String clickId, Person person) {
+    String name = name(clickId, person);
+    return Optional.ofNullable(run.memory.clicks.get(name))
+        .map(english -> Text.beside(english, run.memory.clickTexts.get(name)));
   }
 
   public void count(String clickId, Person person, Text answer) {
     run.memory.clicks.put(name(clickId, person), answer.english());
+    run.memory.clickTexts.put(name(clickId, person), answer);
   }
 
   private static String name(String clickId, Person person) {
@@ -30,10 +33,10 @@ public final class Clicks {
     if (!workflowId.equals(run.start.body().workflowId())) {
       throw new RunbookException(
           RunbookError.USAGE_WRONG,
-          Text.of("run-not-send", run.start.body().workflowId(), workflowId));
+          Text.of("click.other-run", run.start.body().workflowId(), workflowId));
     }
     if (!firstRunId.equals(run.reference.firstRunId())) {
-      throw new RunbookException(RunbookError.QUESTION_CHANGED, Text.of("meant-earlier-run"));
+      throw new RunbookException(RunbookError.QUESTION_CHANGED, Text.of("click.earlier-run"));
     }
   }
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
  * against the run: the target is not what it would be.
  */
 public final class DryRun {
-  private static final Text PREFIX = Text.of("dry-run");
+  private static final Text PREFIX = Text.of("dry-run.name");
 
   private final Run run;
 
@@ -66,7 +66,7 @@ public final class DryRun {
   public void passBy(Node node, Text why) {
     run.begin(node);
     run.step(node).simulated = true;
-    run.over(node, StepState.NOT_RUN, Text.of("not-simulated", why));
+    run.over(node, StepState.NOT_RUN, Text.of("dry-run.not-simulated", why));
   }
 
   /** The preview of a change is all that becomes of it. */
@@ -75,8 +75,10 @@ public final class DryRun {
     step.simulated = true;
     step.fidelity = Optional.of(look.fidelity());
     Text effects =
-        look.effects().isEmpty() ? Text.of("no-effect-named") : Text.join("; ", look.effectTexts());
-    Text seen = Text.of("dry-run.2", word(look.fidelity()), effects);
+        look.effects().isEmpty()
+            ? Text.of("dry-run.no-effect")
+            : Text.join("; ", look.effectTexts());
+    Text seen = Text.of("dry-run.effects", word(look.fidelity()), effects);
     run.over(
         node,
         StepState.DONE,
@@ -95,18 +97,18 @@ public final class DryRun {
     gate.passed = Optional.of(run.now);
     Text who =
         gate.policy.map(p -> ValueText.approvers(p.approvals())).orElse(Text.of("step.nobody"));
-    run.sayOfWaiters(gate, Text.of("would-ask", PREFIX, who, gate.ask));
+    run.sayOfWaiters(gate, Text.of("dry-run.would-ask", PREFIX, who, gate.ask));
   }
 
   /** A gate whose approval request could not even be prepared. */
   public void notShown(Node node, Text why) {
     shown(node);
-    run.sayOfWaiters(run.gate(node), Text.of("question-could-not", PREFIX, why));
+    run.sayOfWaiters(run.gate(node), Text.of("dry-run.request-failed", PREFIX, why));
   }
 
   /** Whether the detail of a step says that its gate could not have asked. */
   public static boolean couldNotAsk(Text detail) {
-    return detail.argumentOf("question-could-not", 1).isPresent();
+    return detail.argumentOf("dry-run.request-failed", 1).isPresent();
   }
 
   /** How many changes were looked at, how well, and what could not be. */
@@ -122,13 +124,16 @@ public final class DryRun {
     }
     Text changes =
         Text.of(
-            "full-permission-only",
+            "dry-run.fidelities",
             looked.getOrDefault(Fidelity.FULL, 0),
             looked.getOrDefault(Fidelity.PERMISSION_ONLY, 0),
             looked.getOrDefault(Fidelity.NONE, 0));
     return passedBy == 0
-        ? Text.of("dry-run-nothing-changed-changes", changes)
-        : Text.of(passedBy == 1 ? "dry-run-nothing" : "dry-run-nothing-changed", changes, passedBy);
+        ? Text.of("dry-run.summary", changes)
+        : Text.of(
+            passedBy == 1 ? "dry-run.summary-one-skipped" : "dry-run.summary-skipped",
+            changes,
+            passedBy);
   }
 
   private static String word(Fidelity fidelity) {

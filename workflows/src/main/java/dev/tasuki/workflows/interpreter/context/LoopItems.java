@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.expression.Expressions;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class LoopItems {
     }
     throw new RunbookException(
         RunbookError.EXPRESSION_INVALID,
-        "the expression \"" + Run.cut(loop.in().text(), 200) + "\" gives no list to loop over");
+        Text.of("loop.gives-no-list", Run.cut(loop.in().text(), 200)));
   }
 
   /**

@@ -177,7 +177,7 @@ public final class Run extends Outbox {
                 .map(
                     alert ->
                         Text.of(
-                            "alert-resolved-since",
+                            "run.alert-resolved",
                             alert.name(),
                             at.truncatedTo(ChronoUnit.SECONDS))));
   }
@@ -376,7 +376,7 @@ public final class Run extends Outbox {
 
   private static Text plan(Node node) {
     return node.step instanceof Step.Action action
-        ? Text.of("would-run", action.action())
+        ? Text.of("run.would-run", action.action())
         : Text.EMPTY;
   }
 
@@ -402,7 +402,7 @@ public final class Run extends Outbox {
     if (notes.size() < MOST_NOTES) {
       memory.addNote(cut(note, 300));
     } else if (notes.size() == MOST_NOTES && memory.follows(RuleChange.SAYS_NOTES_ARE_CUT)) {
-      memory.addNote(Text.of("notes-left-out", MOST_NOTES));
+      memory.addNote(Text.of("run.notes-left-out", MOST_NOTES));
     }
   }
 }

@@ -17,6 +17,7 @@ import dev.tasuki.runbook.outline.StepVisibility;
 import dev.tasuki.runbook.parameter.ParameterValues;
 import dev.tasuki.runs.signed.Occasion;
 import dev.tasuki.runs.signed.StartRecord;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.Kept;
 import dev.tasuki.workflows.interpreter.state.RuleChange;
 import dev.tasuki.workflows.interpreter.state.StepMemory;
@@ -266,8 +267,8 @@ public final class StepBindings {
     if (!checked.ok()) {
       throw new RunbookException(
           RunbookError.PARAMETER_INVALID,
-          String.join(
-              "; ", checked.complaints().stream().map(ParameterValues.Complaint::text).toList()));
+          Text.sentences(
+              checked.complaints().stream().map(ParameterValues.Complaint::whole).toList()));
     }
     return new TreeMap<>(checked.values());
   }

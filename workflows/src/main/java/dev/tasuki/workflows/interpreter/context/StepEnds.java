@@ -2,6 +2,7 @@ package dev.tasuki.workflows.interpreter.context;
 
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
+import dev.tasuki.protocol.activity.LiveLine;
 import dev.tasuki.runbook.definition.OnFailure;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.definition.Until;
@@ -69,10 +70,8 @@ public final class StepEnds {
   /** How far its last attempt was by its own word, such as which pods a budget kept. */
   public static Text withLastSaid(Text why, StepMemory step) {
     return step.hint
-        .map(hint -> hint.get("line"))
-        .map(
-            line ->
-                Text.of("step.last-said", why, Text.unkeyed(Run.cut(String.valueOf(line), 500))))
+        .flatMap(LiveLine::in)
+        .map(line -> Text.of("step.last-said", why, Run.cut(line, 500)))
         .orElse(why);
   }
 
@@ -115,7 +114,7 @@ public final class StepEnds {
     if (run.dryRun.on()) {
       // Nobody is asked to help a dry run on; it says what is wrong and ends.
       run.over(node, StepState.FAILED, why);
-      run.end(RunState.FAILED, Text.of("dry-run-stops", run.label(node), why), true);
+      run.end(RunState.FAILED, Text.of("dry-run.stops", run.label(node), why), true);
       return;
     }
     if (endsInstead(node, unknown)) {

@@ -205,13 +205,14 @@ public final class StepTree {
       return switch (action.undo().get()) {
         case Undo.BySteps own ->
             Text.literal(String.join(", ", own.steps().stream().map(StepTree::inWords).toList()));
-        case Undo.None none -> Text.of("none", none.why());
+        case Undo.None none -> Text.of("undo.none-because", none.why());
       };
     }
     return switch (facts(node).inverse()) {
       case Inverse.ByAction inverse -> Text.literal(inverse.action());
-      case Inverse.NotNeeded notNeeded -> Text.of("not-needed", Text.unkeyed(notNeeded.why()));
-      case Inverse.Unknown _ -> Text.of("none.2");
+      case Inverse.NotNeeded notNeeded ->
+          Text.of("undo.not-needed", Text.ofContract(notNeeded.why()));
+      case Inverse.Unknown _ -> Text.of("value.none");
     };
   }
 

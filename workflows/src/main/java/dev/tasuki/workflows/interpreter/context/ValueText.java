@@ -49,29 +49,29 @@ public final class ValueText {
     return approvals.stream()
         .distinct()
         .map(groups -> members(Collections.frequency(approvals, groups), anyOf(groups)))
-        .reduce((one, other) -> Text.of("both", one, other))
+        .reduce((one, other) -> Text.of("quorum.and", one, other))
         .orElse(Text.EMPTY);
   }
 
   private static Text members(int number, Text groups) {
-    return number == 1 ? groups : Text.of("members-of", number, groups);
+    return number == 1 ? groups : Text.of("quorum.members", number, groups);
   }
 
   /** Such as {@code @dba or @csirt}. */
   public static Text anyOf(List<String> groups) {
     return groups.stream()
         .map(Text::literal)
-        .reduce((one, other) -> Text.of("either", one, other))
+        .reduce((one, other) -> Text.of("quorum.or", one, other))
         .orElse(Text.EMPTY);
   }
 
   /** The paths whose memory is as wanted, each in quotes. */
-  public static <T> String paths(SortedMap<String, T> memories, Predicate<T> wanted, String none) {
+  public static <T> Text paths(SortedMap<String, T> memories, Predicate<T> wanted, Text none) {
     List<String> paths =
         memories.entrySet().stream()
             .filter(e -> wanted.test(e.getValue()))
             .map(e -> "\"" + e.getKey() + "\"")
             .toList();
-    return paths.isEmpty() ? none : String.join(", ", paths);
+    return paths.isEmpty() ? none : Text.literal(String.join(", ", paths));
   }
 }

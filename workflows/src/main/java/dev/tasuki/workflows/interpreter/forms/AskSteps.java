@@ -71,7 +71,7 @@ final class AskSteps {
       run.ends.fail(node, e);
       return;
     }
-    step.waitAtForm(Text.of("waits-answer", ValueText.anyOf(who(run, node)), form.text));
+    step.waitAtForm(Text.of("form.waiting", ValueText.anyOf(who(run, node)), form.text));
   }
 
   /** Who may answer; {@code @owner} is the group that owns the place. */
@@ -93,7 +93,7 @@ final class AskSteps {
             .toList();
     if (named.isEmpty()) {
       throw new RunbookException(
-          RunbookError.EXPRESSION_INVALID, Text.of("nobody-named-who", ask.who()));
+          RunbookError.EXPRESSION_INVALID, Text.of("form.no-responder", ask.who()));
     }
     return named;
   }
@@ -110,7 +110,7 @@ final class AskSteps {
       Object rendered = Values.toJson(Expressions.render(field.choices().get(), bindings));
       if (!(rendered instanceof List<?> list)) {
         throw new RunbookException(
-            RunbookError.EXPRESSION_INVALID, Text.of("choices-field-are", parameter.name()));
+            RunbookError.EXPRESSION_INVALID, Text.of("form.choices-not-list", parameter.name()));
       }
       choices = List.copyOf(list);
     }

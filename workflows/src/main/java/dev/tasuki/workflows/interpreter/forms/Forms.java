@@ -72,36 +72,40 @@ public final class Forms {
     FormMemory form = run.memory.forms.get(answer.step());
     if (form == null || form.revision == 0) {
       throw new RunbookException(
-          RunbookError.QUESTION_CLOSED,
-          "the run asks for nothing at \"" + answer.step() + "\"; open forms: " + open());
+          RunbookError.QUESTION_CLOSED, Text.of("form.not-open", answer.step(), open()));
     }
     if (form.state != FormMemory.State.OPEN
         || form.expires.map(e -> !now.isBefore(e)).orElse(false)) {
       throw new RunbookException(
           RunbookError.QUESTION_CLOSED,
-          "the form at \"%s\" is %s; open forms: %s"
-              .formatted(
-                  answer.step(), form.by.map(by -> "answered by " + by).orElse("closed"), open()));
+          Text.of(
+              "form.not-answerable",
+              answer.step(),
+              form.by
+                  .map(by -> Text.of("form.state.answered", by))
+                  .orElse(Text.of("form.state.closed")),
+              open()));
     }
     if (answer.revision() != form.revision) {
       throw new RunbookException(
           RunbookError.QUESTION_CHANGED,
-          Text.of("answer-revision-form", answer.revision(), form.revision));
+          Text.of("form.old-revision", answer.revision(), form.revision));
     }
     List<String> who = AskSteps.who(run, run.tree.node(answer.step()));
     if (!Quorum.inAny(answer.person(), who)) {
       throw new RunbookException(
           RunbookError.NOT_APPROVER,
-          Text.of("none-groups-may", answer.person().name(), String.join(", ", who)));
+          Text.of("form.not-responder", answer.person().name(), String.join(", ", who)));
     }
     checkFields(form, answer);
   }
 
   private static void checkFields(FormMemory form, AnswerRecord answer) {
     List<Text> wrong = new ArrayList<>();
-    for (Complaint complaint : ParameterValues.check(form.fields, answer.fields()).complaints()) {
-      String said = complaint.text().replaceFirst("parameter ", "field ");
-      wrong.add(RefusalLines.aboutField(complaint.parameter(), said));
+    for (Complaint complaint :
+        ParameterValues.checkFields(form.fields, answer.fields()).complaints()) {
+
+      wrong.add(RefusalLines.aboutField(complaint.parameter(), complaint.whole()));
     }
     List<Integer> missing =
         IntStream.rangeClosed(1, form.checklist.size())
@@ -109,15 +113,16 @@ public final class Forms {
             .filter(number -> !answer.ticked().contains(number))
             .toList();
     for (int number : missing) {
-      wrong.add(Text.of("item-not-ticked", number, form.checklist.get(number - 1)));
+      wrong.add(Text.of("form.item-not-ticked", number, form.checklist.get(number - 1)));
     }
     if (!wrong.isEmpty()) {
       throw new RunbookException(RunbookError.PARAMETER_INVALID, Text.join("\n- ", wrong));
     }
   }
 
-  private String open() {
-    return ValueText.paths(run.memory.forms, form -> form.state == FormMemory.State.OPEN, "none");
+  private Text open() {
+    return ValueText.paths(
+        run.memory.forms, form -> form.state == FormMemory.State.OPEN, Text.of("value.none"));
   }
 
   /**

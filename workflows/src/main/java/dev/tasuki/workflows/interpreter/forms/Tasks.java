@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * responders are asked that, before anything else is changed.
  */
 final class Tasks {
-  static final Text PROOF_DESCRIPTION = Text.of("where-can-be");
+  static final Text PROOF_DESCRIPTION = Text.of("task.proof-hint");
 
   private static final String PROOF = "proof";
   private static final int TEXT = 2_000;
@@ -58,14 +58,15 @@ final class Tasks {
     form.timer = Optional.of(run.timer(node.path, Purpose.FORM_EXPIRES, left, summary));
     // From now on somebody may be at it.
     step.began = true;
-    step.waitAtForm(Text.of("waits-do", ValueText.anyOf(AskSteps.who(run, node)), prompt(node)));
+    step.waitAtForm(
+        Text.of("task.waiting", ValueText.anyOf(AskSteps.who(run, node)), prompt(node)));
   }
 
   Text prompt(Node node) {
     SortedMap<String, Object> input = run.step(node).input;
     Text text = Text.literal(String.valueOf(input.get("text")));
     boolean back = Boolean.TRUE.equals(input.get(DoTask.TAKES_BACK));
-    return Run.cut(back ? Text.of("take-back-by", text) : text, TEXT);
+    return Run.cut(back ? Text.of("task.undo-by-hand", text) : text, TEXT);
   }
 
   /** Whether Tasuki added this field, and not the runbook. */
@@ -126,7 +127,7 @@ final class Tasks {
   /** Nobody said that it is done in time. */
   void expired(Node node) {
     run.form(node).timer = Optional.empty();
-    Text why = Text.of("nobody-said-time", ValueText.anyOf(AskSteps.who(run, node)));
+    Text why = Text.of("task.expired", ValueText.anyOf(AskSteps.who(run, node)));
     forms.close(node);
     if (!node.aside() && node.step.head().onFailure() == OnFailure.HOLD) {
       run.ends.askWhatHappened(node, why);
@@ -138,6 +139,6 @@ final class Tasks {
   /** The run is on its way out while somebody may be at it: whether it was done is asked first. */
   void stopped(Node node) {
     forms.close(node);
-    run.ends.askWhatHappened(node, Text.of("asked-nobody-said"));
+    run.ends.askWhatHappened(node, Text.of("task.unconfirmed"));
   }
 }

@@ -250,7 +250,7 @@ final class ApprovalRequests {
       return;
     }
     close(node);
-    run.sayOfWaiters(run.gate(node), Text.of("cannot-be-asked", seen.path));
+    run.sayOfWaiters(run.gate(node), Text.of("approval.blocked", seen.path));
     Text why = Text.of("run.unprepared", failure.message());
     run.ends.hold(seen, Hold.Kind.GATE, failure.code(), why, false);
   }
@@ -291,7 +291,9 @@ final class ApprovalRequests {
     gate.state = GateMemory.State.OPEN;
     gate.opened = Optional.of(run.now);
     List<Text> sentences =
-        Stream.concat(Stream.of(Text.of("question", gate.ask)), run.alertOver().stream()).toList();
+        Stream.concat(
+                Stream.of(Text.of("approval.request-fact", gate.ask)), run.alertOver().stream())
+            .toList();
     sentences.forEach(sentence -> gate.askedTexts.put(sentence.english(), sentence));
     List<String> lines = new ArrayList<>(Text.inEnglish(sentences));
     gate.parts.forEach(part -> lines.addAll(Approvals.lines(part)));
@@ -333,7 +335,7 @@ final class ApprovalRequests {
         gate.approved().isEmpty()
             ? Text.of("run.silence")
             : Text.of(
-                "too-few-in-time",
+                "approval.too-few-in-time",
                 needed - gate.missing().size(),
                 needed,
                 ValueText.approvers(gate.missing())));

@@ -161,7 +161,7 @@ final class Approvals {
     GateMemory gate = run.gate(gateNode);
     Optional<GateMemory.Part> approved = gate.part(node.path);
     if (approved.isEmpty()) {
-      return List.of(Text.of("not-part-what", node.path));
+      return List.of(Text.of("approval.not-covered", node.path));
     }
     GateMemory.Part part = approved.get();
     SortedMap<String, Object> checked = new TreeMap<>(input);
@@ -192,7 +192,7 @@ final class Approvals {
     }
     Instant until = gate.passed.orElseThrow().plus(valid);
     return run.now.isAfter(until)
-        ? Optional.of(Text.of("approval-valid-until", until))
+        ? Optional.of(Text.of("approval.lapsed", until))
         : Optional.empty();
   }
 

@@ -53,8 +53,7 @@ final class GateDecisions {
     GateMemory gate = run.memory.gates.get(path);
     if (gate == null || gate.revision == 0) {
       throw new RunbookException(
-          RunbookError.QUESTION_CLOSED,
-          Text.of("run-asks-nothing", path, Text.unkeyed(openQuestions())));
+          RunbookError.QUESTION_CLOSED, Text.of("decision.unknown-gate", path, openQuestions()));
     }
     if (gate.state == GateMemory.State.OPEN
         && (decision.revision() != gate.revision || !decision.digest().equals(gate.digest))) {
@@ -83,7 +82,7 @@ final class GateDecisions {
       throw new RunbookException(
           RunbookError.NOT_APPROVER,
           Text.of(
-              "not-approver-retry",
+              "decision.not-approver",
               person.name(),
               ValueText.approvers(gate.policy.get().approvals()),
               run.reference.workflowId() + " " + path));
@@ -98,8 +97,8 @@ final class GateDecisions {
       throw new RunbookException(
           RunbookError.CONFIRMATION_MISSING,
           toType.isEmpty()
-              ? Text.of("typed-where-nothing", typed)
-              : Text.of("what-approves-cannot", toType, typed));
+              ? Text.of("decision.unexpected-confirmation", typed)
+              : Text.of("decision.needs-confirmation", toType, typed));
     }
     if (decision.verdict() == Verdict.DENY && decision.reason().isBlank()) {
       throw new RunbookException(RunbookError.REASON_MISSING, Text.of("refused.reason"));
@@ -124,17 +123,17 @@ final class GateDecisions {
     List<Text> differing = new ArrayList<>();
     then.stream()
         .filter(l -> !now.contains(l))
-        .forEach(l -> differing.add(Text.of("was", gate.askedText(l))));
+        .forEach(l -> differing.add(Text.of("difference.was", gate.askedText(l))));
     now.stream()
         .filter(l -> !then.contains(l))
-        .forEach(l -> differing.add(Text.of("is", gate.askedText(l))));
+        .forEach(l -> differing.add(Text.of("difference.is", gate.askedText(l))));
     List<Text> lines =
         new ArrayList<>(
             ShortList.ofTexts(differing.isEmpty() ? gate.differences() : differing, DIFFERENCES));
     lines.addFirst(
         gate.asked.containsKey(shown) && shown != gate.revision
             ? Text.of("refused.outdated", shown, gate.revision)
-            : Text.of("open-revision-look-at", Text.of("decision-about-another"), gate.revision));
+            : Text.of("decision.old-revision", Text.of("decision.other-request"), gate.revision));
     return new RunbookException(RunbookError.QUESTION_CHANGED, Text.join("\n", lines));
   }
 
@@ -147,7 +146,7 @@ final class GateDecisions {
       case CLOSED ->
           run.memory
               .ending
-              .map(ending -> Text.of("question-at-closed", path, ending.messageText()))
+              .map(ending -> Text.of("decision.run-ending", path, ending.messageText()))
               .orElseGet(() -> Text.of("refused.closed", path));
     };
   }
@@ -156,8 +155,9 @@ final class GateDecisions {
     return String.join(", ", gate.decisions.stream().map(d -> d.body().person().name()).toList());
   }
 
-  private String openQuestions() {
-    return ValueText.paths(run.memory.gates, gate -> gate.state == GateMemory.State.OPEN, "none");
+  private Text openQuestions() {
+    return ValueText.paths(
+        run.memory.gates, gate -> gate.state == GateMemory.State.OPEN, Text.of("value.none"));
   }
 
   void decided(Signed<DecisionRecord> signed) {
@@ -178,7 +178,7 @@ final class GateDecisions {
     return gate.state == GateMemory.State.PASSED
         ? Text.of("answer.approved")
         : Text.of(
-            "counted-of",
+            "decision.counted",
             needed - gate.missing().size(),
             needed,
             ValueText.approvers(gate.missing()));

@@ -37,15 +37,15 @@ final class GateReviews {
    */
   static void check(DecisionRecord decision, GateMemory gate) {
     if (decision.verdict() != Verdict.APPROVE) {
-      throw refused(Text.of("denial-needs-no"));
+      throw refused(Text.of("break-glass.for-denial"));
     }
     BreakGlass rule =
         gate.policy
             .orElseThrow()
             .breakGlass()
-            .orElseThrow(() -> refused(Text.of("nobody-passes-gate", gate.risk)));
+            .orElseThrow(() -> refused(Text.of("break-glass.not-allowed", gate.risk)));
     if (!decision.person().groups().contains(rule.group())) {
-      throw refused(Text.of("not-who-alone", decision.person().name(), rule.group()));
+      throw refused(Text.of("break-glass.not-member", decision.person().name(), rule.group()));
     }
     if (decision.reason().isBlank()) {
       throw new RunbookException(RunbookError.REASON_MISSING, Text.of("reason.glass"));
@@ -59,8 +59,8 @@ final class GateReviews {
   void broken(Node node, DecisionRecord decision) {
     String person = decision.person().name();
     String review = run.gate(node).policy.orElseThrow().breakGlass().orElseThrow().review();
-    run.note(Text.of("break-glass-at", node.path, person, Run.cut(decision.reason(), 200)));
-    timers.page(node, "break-glass", List.of(review), "Break-glass by " + person);
+    run.note(Text.of("break-glass.note", node.path, person, Run.cut(decision.reason(), 200)));
+    timers.page(node, "break-glass", List.of(review), Text.of("break-glass.page", person));
     ask(node, decision, review);
   }
 
@@ -83,8 +83,8 @@ final class GateReviews {
 
   void contained(Node node) {
     ContainFirst rule = run.gate(node).policy.flatMap(GatePolicy::contain).orElseThrow();
-    run.note(Text.of("began-without-approval", node.path, rule.review()));
-    timers.page(node, "contain-first", List.of(rule.review()), "Begun without an approval");
+    run.note(Text.of("contain-first.note", node.path, rule.review()));
+    timers.page(node, "contain-first", List.of(rule.review()), Text.of("contain-first.page"));
     review(
         node,
         new BrokenGate(
@@ -131,6 +131,6 @@ final class GateReviews {
 
   /** Temporal has tried for an hour, or it cannot be done at all: everybody is told. */
   void reviewFailed(Node node, CallFailure failure) {
-    run.note(Text.of("review-break-glass", node.path, failure.message()));
+    run.note(Text.of("break-glass.review-failed", node.path, failure.message()));
   }
 }

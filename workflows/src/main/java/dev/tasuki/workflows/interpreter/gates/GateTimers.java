@@ -73,13 +73,13 @@ final class GateTimers {
     }
     gate.escalated = true;
     gate.policy = Optional.of(gate.policy.get().escalated());
-    page(node, "escalate", next, "Nobody answers");
+    page(node, "escalate", next, Text.of("page.unanswered"));
     wait(node);
     return false;
   }
 
   /** Wakes approvers for the gate; once for each of its approval requests and reasons. */
-  void page(Node node, String why, List<String> wanted, String words) {
+  void page(Node node, String why, List<String> wanted, Text words) {
     // The page names the run, and says what it asks.
     List<String> groups =
         run.start.body().occasion().flatMap(Occasion::restrictedTo).map(List::of).orElse(wanted);
@@ -93,15 +93,15 @@ final class GateTimers {
             run.reference.firstRunId() + ":" + node.path + ":" + gate.revision + ":" + why,
             groups,
             Run.cut(
-                "%s: %s (%s, %s, run %s)"
-                    .formatted(
-                        words,
-                        run.start.body().occasion().filter(Occasion::drill).isPresent()
-                            ? "TRAINING " + gate.ask
-                            : gate.ask,
-                        run.runbook.definition().title(),
-                        run.target(node).name(),
-                        run.reference.workflowId()),
+                Text.of(
+                    "page.summary",
+                    words,
+                    run.start.body().occasion().filter(Occasion::drill).isPresent()
+                        ? "TRAINING " + gate.ask
+                        : gate.ask,
+                    run.runbook.definition().title(),
+                    run.target(node).name(),
+                    run.reference.workflowId()),
                 1000)),
         "pages " + String.join(", ", groups));
   }
@@ -111,7 +111,7 @@ final class GateTimers {
     if (!paged.without().isEmpty()) {
       run.note(Text.of("run.pager", String.join(", ", paged.without())));
     }
-    paged.failed().forEach(failed -> run.note(Text.unkeyed(failed.sentence())));
+    paged.failed().forEach(failed -> run.note(failed.sentence()));
   }
 
   /** Nothing is waited for any more. */

@@ -83,7 +83,7 @@ public final class Gatekeeper {
     ask(
         gate,
         run.tree.node(run.gate(gate).waiters.getFirst()),
-        List.of(Text.of("asked-again-by", person.name())));
+        List.of(Text.of("approval.asked-again-by", person.name())));
   }
 
   public void premiseRead() {

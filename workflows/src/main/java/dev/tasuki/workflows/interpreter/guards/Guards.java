@@ -103,7 +103,7 @@ public final class Guards {
     }
     Optional<String> other = run.memory.guarding.filter(path -> !path.equals(node.path));
     if (other.isPresent()) {
-      run.step(node).say(Text.of("guards-are-read-first", other.get()));
+      run.step(node).say(Text.of("guards.queued", other.get()));
       return false;
     }
     run.memory.guarding = Optional.of(node.path);

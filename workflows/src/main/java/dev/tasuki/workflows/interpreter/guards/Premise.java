@@ -108,7 +108,7 @@ final class Premise {
           forget();
           run.end(
               RunState.NO_ACTION,
-              Text.of("there-nothing-left", Run.cut(fails.detail(), 500)),
+              Text.of("premise.nothing-to-do", Run.cut(fails.detail(), 500)),
               true);
           return true;
         }

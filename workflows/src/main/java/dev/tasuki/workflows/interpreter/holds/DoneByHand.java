@@ -37,26 +37,26 @@ final class DoneByHand {
     if (command.proof().length() > CommandRecord.LONGEST_PROOF) {
       throw new RunbookException(
           RunbookError.PROOF_MISSING,
-          Text.of("proof-characters-name", command.proof().length(), CommandRecord.LONGEST_PROOF));
+          Text.of("by-hand.proof-too-long", command.proof().length(), CommandRecord.LONGEST_PROOF));
     }
     if (HeldInputs.proofNeeded(hold) && command.proof().isBlank()) {
-      throw new RunbookException(RunbookError.PROOF_MISSING, Text.of("done-by-hand"));
+      throw new RunbookException(RunbookError.PROOF_MISSING, Text.of("by-hand.needs-proof"));
     }
     boolean fillable =
         node.step instanceof Step.Action && !node.aside() && hold.kind() != Hold.Kind.DEBT;
     if (!fillable) {
       if (!command.fields().isEmpty()) {
         throw new RunbookException(
-            RunbookError.PARAMETER_INVALID, Text.of("nothing-read-what", node.path));
+            RunbookError.PARAMETER_INVALID, Text.of("by-hand.no-fields", node.path));
       }
       return;
     }
     FilledAnswer answer = heldInputs.answer(node);
-    List<String> wrong =
+    List<Text> wrong =
         answer.complaints(
             answer.typed(command.fields()), missing(node, heldInputs.needed(node, hold)));
     if (!wrong.isEmpty()) {
-      throw new RunbookException(RunbookError.PARAMETER_INVALID, String.join("\n- ", wrong));
+      throw new RunbookException(RunbookError.PARAMETER_INVALID, Text.join("\n- ", wrong));
     }
   }
 
@@ -86,7 +86,7 @@ final class DoneByHand {
     String proof = command.proof().isBlank() ? "" : " (" + command.proof() + ")";
     String said = command.person().name() + ": " + command.reason() + proof;
     if (debt) {
-      run.over(node, StepState.DONE, Text.of("done-by-hand-by", said));
+      run.over(node, StepState.DONE, Text.of("by-hand.done", said));
       unwinder.doneByHand(node);
       return Text.of("answer.hand");
     }
@@ -97,7 +97,7 @@ final class DoneByHand {
       }
     }
     boolean happened = hold.unknown();
-    run.over(node, StepState.DONE, Text.of(happened ? "happened-says" : "done-by-hand-by", said));
+    run.over(node, StepState.DONE, Text.of(happened ? "by-hand.confirmed" : "by-hand.done", said));
     return Text.of(happened ? "answer.happened" : "answer.hand");
   }
 

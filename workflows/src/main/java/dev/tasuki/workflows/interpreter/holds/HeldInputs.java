@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.runbook.definition.Step;
 import dev.tasuki.runbook.input.FilledAnswer;
 import dev.tasuki.runs.signed.WayOn;
+import dev.tasuki.values.message.Text;
 import dev.tasuki.values.type.ValueType;
 import dev.tasuki.workflows.interpreter.context.Node;
 import dev.tasuki.workflows.interpreter.context.Run;
@@ -24,28 +25,26 @@ final class HeldInputs {
   }
 
   /** Why a retry cannot run the step with other inputs; empty if it can. */
-  Optional<String> unchangeable(Node node, Hold hold) {
+  Optional<Text> unchangeable(Node node, Hold hold) {
     if (node.aside() || !(node.step instanceof Step.Action)) {
-      return Optional.of("it is no action of the runbook's body");
+      return Optional.of(Text.of("retry.not-body-action"));
     }
     if (hold.code() == RunbookError.EVIDENCE_LOST && run.tree.changes(node)) {
-      return Optional.of("it has acted, and only its evidence is to be stored");
+      return Optional.of(Text.of("retry.only-evidence"));
     }
     return switch (hold.kind()) {
       case STEP -> Optional.empty();
       case UNKNOWN ->
           switch (run.facts(node).repeat()) {
             case PROBE, ASK -> Optional.empty();
-            case SAFE, TOKEN ->
-                Optional.of(
-                    "its last attempt may have happened, and is to be repeated as it was first");
+            case SAFE, TOKEN -> Optional.of(Text.of("retry.may-have-happened"));
           };
       case GATE ->
           run.memory.follows(RuleChange.INPUTS_CHANGE_AT_A_HELD_GATE)
               ? Optional.empty()
-              : Optional.of("it waits for an approval");
+              : Optional.of(Text.of("retry.awaits-approval"));
       case GROUP, MAX_DURATION, RESET, FREEZE, UNDO_ASKED, DEBT ->
-          Optional.of("it does not wait for an action that failed");
+          Optional.of(Text.of("retry.not-failed"));
     };
   }
 

@@ -61,8 +61,7 @@ public final class HeldSteps {
     }
     if (run.memory.outcome.isPresent()) {
       throw new RunbookException(
-          RunbookError.NOT_HELD,
-          Text.of("refused.over", Text.unkeyed(run.memory.outcome.get().word())));
+          RunbookError.NOT_HELD, Text.of("refused.over", run.memory.outcome.get().word()));
     }
     boolean abort = command.wayOn() == WayOn.ABORT;
     if (!(abort && command.step().isEmpty()) && !asksAgain(command)) {
@@ -74,11 +73,11 @@ public final class HeldSteps {
     }
     if (!command.proof().isEmpty() && command.wayOn() != WayOn.DONE) {
       throw new RunbookException(
-          RunbookError.PROOF_MISSING, Text.of("only-done-takes", command.wayOn().word()));
+          RunbookError.PROOF_MISSING, Text.of("order.proof-not-taken", command.wayOn().word()));
     }
     boolean undoing = run.memory.ending.map(RunMemory.Ending::undo).orElse(false);
     if (abort && command.undo() && undoing && !unknownAt(command.step())) {
-      throw new RunbookException(RunbookError.NOT_HELD, Text.of("undo-under-way"));
+      throw new RunbookException(RunbookError.NOT_HELD, Text.of("order.undo-running"));
     }
   }
 
@@ -99,13 +98,12 @@ public final class HeldSteps {
     Optional<Hold> hold = step == null ? Optional.empty() : step.hold;
     if (hold.isEmpty()) {
       throw new RunbookException(
-          RunbookError.NOT_HELD,
-          Text.of("refused.held", command.step(), Text.unkeyed(heldSteps())));
+          RunbookError.NOT_HELD, Text.of("refused.held", command.step(), heldSteps()));
     }
     if (hold.get().revision() != command.revision()) {
       throw new RunbookException(
           RunbookError.NOT_HELD,
-          Text.of("been-held-anew", command.step(), hold.get().revision(), command.revision()));
+          Text.of("order.held-again", command.step(), hold.get().revision(), command.revision()));
     }
     if (command.wayOn() == WayOn.CLOSE) {
       closing.check();
@@ -130,7 +128,8 @@ public final class HeldSteps {
               .allMatch(p -> Quorum.mayDecide(p, command.person()));
       if (!approver) {
         throw new RunbookException(
-            RunbookError.NOT_APPROVER, Text.of("verifies-change-only", command.step()));
+            RunbookError.NOT_APPROVER,
+            Text.of("order.verification-needs-approver", command.step()));
       }
     }
     Node node = run.tree.node(command.step());
@@ -141,7 +140,7 @@ public final class HeldSteps {
         if (!command.fields().isEmpty()) {
           throw new RunbookException(
               RunbookError.PARAMETER_INVALID,
-              Text.of("takes-no-fields", command.wayOn().word(), command.fields().keySet()));
+              Text.of("order.fields-not-taken", command.wayOn().word(), command.fields().keySet()));
         }
       }
     }
@@ -155,10 +154,10 @@ public final class HeldSteps {
       return;
     }
     if (node.isPresent() && node.get().step instanceof Step.Action action) {
-      List<String> wrong =
+      List<Text> wrong =
           inputs.complaints(action.action(), heldInputs.input(node.get()), command.fields());
       if (!wrong.isEmpty()) {
-        throw new RunbookException(RunbookError.PARAMETER_INVALID, String.join("\n- ", wrong));
+        throw new RunbookException(RunbookError.PARAMETER_INVALID, Text.join("\n- ", wrong));
       }
     }
   }
@@ -171,11 +170,11 @@ public final class HeldSteps {
     if (!Quorum.inAny(command.person(), approvers)) {
       throw new RunbookException(
           RunbookError.NOT_APPROVER,
-          Text.of("none-groups-may-let", name, String.join(", ", approvers)));
+          Text.of("order.may-not-pass", name, String.join(", ", approvers)));
     }
     if (name.equals(run.start.body().requester().name())) {
       throw new RunbookException(
-          RunbookError.REQUESTER_EXCLUDED, Text.of("asked-run-somebody", name));
+          RunbookError.REQUESTER_EXCLUDED, Text.of("order.requester-may-not-pass", name));
     }
   }
 
@@ -195,8 +194,9 @@ public final class HeldSteps {
         .isPresent();
   }
 
-  private String heldSteps() {
-    return ValueText.paths(run.memory.steps, step -> step.hold.isPresent(), "nothing");
+  private Text heldSteps() {
+    return ValueText.paths(
+        run.memory.steps, step -> step.hold.isPresent(), Text.of("steps.none-held"));
   }
 
   public void carryOut(Signed<CommandRecord> order) {
@@ -206,7 +206,7 @@ public final class HeldSteps {
     }
     if (asksAgain(command)) {
       gates.askByCurrentPolicy(run.tree.node(command.step()), command.person());
-      run.clicks.count(command.clickId(), command.person(), Text.of("asked-again"));
+      run.clicks.count(command.clickId(), command.person(), Text.of("order.asked-again"));
       return;
     }
     attempts.forgetFreeze(command.step());
@@ -245,7 +245,8 @@ public final class HeldSteps {
     StepMemory step = run.step(node);
     step.pass = Optional.of(order);
     run.note(
-        Text.of("let-pass-freeze", order.body().person().name(), node.path, order.body().reason()));
+        Text.of(
+            "order.freeze-passed", order.body().person().name(), node.path, order.body().reason()));
     attempts.goOn(node);
     return Text.of("answer.freeze");
   }
@@ -257,10 +258,10 @@ public final class HeldSteps {
       if (step.attempts == 1) {
         step.began = false;
       }
-      run.ends.stopped(node, Text.of("did-not-happen", said));
+      run.ends.stopped(node, Text.of("order.did-not-happen", said));
       return Text.of("answer.not");
     }
-    run.over(node, StepState.SKIPPED, Text.of("skipped-by", said));
+    run.over(node, StepState.SKIPPED, Text.of("order.skipped", said));
     return Text.of("answer.skipped");
   }
 
@@ -278,7 +279,7 @@ public final class HeldSteps {
     run.tree
         .find(command.step())
         .filter(n -> run.step(n).unknown && !n.aside() && !n.root())
-        .ifPresent(n -> run.ends.stopped(n, Text.of("outcome-unknown-counted")));
+        .ifPresent(n -> run.ends.stopped(n, Text.of("order.assumed-happened")));
     return Text.of(undo ? "answer.undo" : "answer.left");
   }
 

@@ -48,16 +48,15 @@ final class Retries {
     if (command.fields().isEmpty()) {
       return;
     }
-    Optional<String> why = heldInputs.unchangeable(node, hold);
+    Optional<Text> why = heldInputs.unchangeable(node, hold);
     if (why.isPresent()) {
       throw new RunbookException(
-          RunbookError.NOT_HELD,
-          "\"" + node.path + "\" cannot be tried again with other inputs: " + why.get());
+          RunbookError.NOT_HELD, Text.of("retry.inputs-unchangeable", node.path, why.get()));
     }
     for (String constant : run.facts(node).chosenBy()) {
       if (command.fields().containsKey(constant)) {
         throw new RunbookException(
-            RunbookError.PARAMETER_INVALID, Text.of("input-decides-what", constant));
+            RunbookError.PARAMETER_INVALID, Text.of("retry.constant-input", constant));
       }
     }
   }
@@ -76,7 +75,7 @@ final class Retries {
       List<Text> said = new ArrayList<>(List.of(Text.of("answer.again.inputs")));
       for (Text note : unchanged(node, order.body())) {
         run.note(note);
-        said.add(Text.of("mind-that", note));
+        said.add(Text.of("retry.caution", note));
       }
       return Text.join(" ", said);
     }
@@ -95,7 +94,7 @@ final class Retries {
     run.memory.changers.add(command.person().name());
     run.note(
         Text.of(
-            "changed-inputs-at",
+            "retry.inputs-changed",
             command.person().name(),
             node.path,
             command.at(),
@@ -121,7 +120,7 @@ final class Retries {
       if (!keep.isEmpty()) {
         notes.add(
             Text.of(
-                "changed-alone-these", input, node.path, Run.cut(String.join(", ", keep), 150)));
+                "retry.only-this-step", input, node.path, Run.cut(String.join(", ", keep), 150)));
       }
     }
     return notes;

@@ -158,10 +158,10 @@ public final class Locks {
   }
 
   private static Text withPlace(String key, LockMemory lock) {
-    Text holder = lock.holder.map(Text::literal).orElse(Text.of("nobody-yet"));
+    Text holder = lock.holder.map(Text::literal).orElse(Text.of("lock.no-holder"));
     return lock.place == 0
         ? Text.literal(key)
-        : Text.of("number-queue-when", key, lock.place, holder);
+        : Text.of("lock.queue-position", key, lock.place, holder);
   }
 
   /** What a lock says. */
@@ -195,7 +195,7 @@ public final class Locks {
             .filter(step -> step.phase() instanceof StepPhase.Locking)
             .forEach(step -> step.say(waiting()));
       }
-      case FULL -> late(news.key(), Text.of("as-many-runs", news.key()));
+      case FULL -> late(news.key(), Text.of("lock.queue-full", news.key()));
     }
   }
 
@@ -244,7 +244,7 @@ public final class Locks {
 
   /** The request itself did not come through. */
   private void failed(String key, CallFailure failure) {
-    late(key, Text.of("lock-could-not", key, failure.message()));
+    late(key, Text.of("lock.request-failed", key, failure.message()));
   }
 
   void forget(String key) {
@@ -275,7 +275,7 @@ public final class Locks {
                       Optional.ofNullable(run.memory.locks.get(key)).map(l -> l.held).orElse(false))
           || ready(node);
     } catch (RunbookException e) {
-      run.note(Text.of("lock-no-name", node.path, e.text()));
+      run.note(Text.of("lock.name-lost", node.path, e.text()));
       return true;
     }
   }

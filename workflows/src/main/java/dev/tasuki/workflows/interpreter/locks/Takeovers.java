@@ -41,10 +41,10 @@ final class Takeovers {
     }
     LockMemory lock = run.memory.locks.get(take.key());
     if (lock == null || !lock.held || run.memory.outcome.isPresent()) {
-      throw kept(Text.of("run-does-not", Run.cut(take.key(), 200)));
+      throw kept(Text.of("takeover.not-holder", Run.cut(take.key(), 200)));
     }
     if (lock.holder.isPresent()) {
-      throw kept(Text.of("run-lock-with", lock.holder.get()));
+      throw kept(Text.of("takeover.shared", lock.holder.get()));
     }
     List<Node> users = users(lock);
     Optional<String> busy =
@@ -55,10 +55,10 @@ final class Takeovers {
             .map(run::label)
             .findFirst();
     if (busy.isPresent()) {
-      throw kept(Text.of("run-at-work", busy.get()));
+      throw kept(Text.of("takeover.at-work", busy.get()));
     }
     if (users.stream().noneMatch(this::waitsForPeople)) {
-      throw kept(Text.of("run-waits-no"));
+      throw kept(Text.of("takeover.not-waiting"));
     }
   }
 
@@ -93,7 +93,7 @@ final class Takeovers {
   /** What was asked, or approved, under the lock counts no more. */
   void carryOut(TakeRecord take) {
     Text by =
-        Text.of("lock-taken-by", take.key(), take.person().name(), Run.cut(take.reason(), 200));
+        Text.of("takeover.done", take.key(), take.person().name(), Run.cut(take.reason(), 200));
     List<Node> users = users(Optional.ofNullable(run.memory.locks.get(take.key())).orElseThrow());
     locks.forget(take.key());
     for (String path : List.copyOf(run.memory.gates.keySet())) {

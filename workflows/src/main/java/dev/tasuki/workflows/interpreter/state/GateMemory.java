@@ -27,7 +27,7 @@ import java.util.TreeMap;
 @JsonInclude(JsonInclude.Include.NON_DEFAULT)
 @JsonFields
 public final class GateMemory {
-  public static final Text RESET = Text.of("run-set-back");
+  public static final Text RESET = Text.of("approval.void-after-reset");
 
   public enum State {
     /** Previews and policy are awaited. */

@@ -1,5 +1,6 @@
 package dev.tasuki.workflows.interpreter.state;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.tasuki.runs.finding.RunFinding;
 import dev.tasuki.runs.pause.Pause;
@@ -70,6 +71,10 @@ public final class RunMemory {
 
   /** Click and person → what they were told; kept so that a click sent again counts once. */
   public SortedMap<String, String> clicks = new TreeMap<>();
+
+  /** The same answers for any language. Earlier releases kept only the English. */
+  @JsonInclude(JsonInclude.Include.NON_EMPTY)
+  public SortedMap<String, Text> clickTexts = new TreeMap<>();
 
   /** The newest orders of users; only shown. */
   public List<RunView.Answered> orders = new ArrayList<>();

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 public final class StepMemory {
   private static final Text PREPARING = Text.of("run.preparing");
 
-  private static final Text GUARDING = Text.of("guards-are-read");
+  private static final Text GUARDING = Text.of("guards.reading");
 
   private StepState state = StepState.PENDING;
   private StepPhase phase = new StepPhase.Idle();
@@ -327,7 +327,7 @@ public final class StepMemory {
   }
 
   public void seal(String call) {
-    move(new StepPhase.Sealing(call), state, Text.of("evidence-being-stored"));
+    move(new StepPhase.Sealing(call), state, Text.of("evidence.storing"));
   }
 
   public void standStill(Text why) {

@@ -118,7 +118,7 @@ public final class Unwinder {
           undo,
           Hold.Kind.UNDO_ASKED,
           RunbookError.UNDO_ASKED,
-          Text.of("take-back-may", run.label(undo.origin.orElseThrow()), run.label(undo)),
+          Text.of("undo.may-harm", run.label(undo.origin.orElseThrow()), run.label(undo)),
           false);
     }
     return asked;
@@ -169,13 +169,13 @@ public final class Unwinder {
             node,
             Hold.Kind.DEBT,
             RunbookError.CHILD_FAILED,
-            Text.of("run-over-cannot", node.path, left),
+            Text.of("undo.child-over", node.path, left),
             false);
         return;
       }
       Text why =
           undo.kind == RunMemory.Undoable.Kind.FINALLY
-              ? Text.of("what-comes-finally", run.label(run.tree.node(undo.path)), step.detail())
+              ? Text.of("undo.finally-failed", run.label(run.tree.node(undo.path)), step.detail())
               : Text.of("run.undo-failed", undo.path, step.detail());
       run.ends.hold(
           node, Hold.Kind.DEBT, step.code.orElse(RunbookError.OUTCOME_UNKNOWN), why, false);

@@ -27,7 +27,7 @@ final class AnswerViews {
     int leftOut = from + memory.ordersLeftOut;
     List<Text> notes = new ArrayList<>(view.noteTexts());
     if (leftOut > 0) {
-      notes.add(Text.of("answers-left-out", leftOut));
+      notes.add(Text.of("answers.not-listed", leftOut));
     }
     return view.withAnswers(all.subList(from, all.size())).withNotes(notes);
   }

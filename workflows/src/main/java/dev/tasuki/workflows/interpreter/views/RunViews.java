@@ -99,7 +99,7 @@ public final class RunViews {
             .or(() -> stopped().map(StepMemory::detail))
             .orElse(Text.EMPTY);
     boolean undo = run.memory.ending.filter(RunMemory.Ending::undo).isPresent();
-    return Text.of("paused.now", undo ? Text.of("what-done-undone", why) : why);
+    return Text.of("paused.now", undo ? Text.of("pause.undo-follows", why) : why);
   }
 
   /** On its way out, and nothing moves until a person says something. */
@@ -231,7 +231,7 @@ public final class RunViews {
     }
     if (state == RunState.HELD) {
       RunView.Held first = open.holds().getFirst();
-      return Text.of("held-at-waits", first.path(), String.join(", ", first.ways()));
+      return Text.of("now.held", first.path(), String.join(", ", first.ways()));
     }
     if (state == RunState.PAUSED) {
       return paused();
@@ -240,9 +240,9 @@ public final class RunViews {
       RunView.Question first = open.questions().getFirst();
       Text who = ValueText.approvers(first.missing());
       return first.approved().isEmpty()
-          ? Text.of("waits-answer-until", who, first.ask(), first.expires())
+          ? Text.of("now.awaits-approval", who, first.ask(), first.expires())
           : Text.of(
-              "waits-more-approvals",
+              "now.awaits-more-approvals",
               first.given(),
               first.approvals().size(),
               who,
@@ -251,7 +251,7 @@ public final class RunViews {
     }
     if (!open.forms().isEmpty()) {
       RunView.Form first = open.forms().getFirst();
-      return Text.of("waits-answer", ValueText.anyOf(first.who()), first.promptText());
+      return Text.of("form.waiting", ValueText.anyOf(first.who()), first.promptText());
     }
     Optional<Text> locked =
         run.memory.steps.values().stream()
@@ -263,13 +263,14 @@ public final class RunViews {
     }
     return active()
         .map(node -> Text.of(node.unwinding() ? "now.undoes" : "now.runs", doing(node)))
-        .orElse(Text.of("about-begin"));
+        .orElse(Text.of("now.about-to-begin"));
   }
 
   private Text doing(Node node) {
     StepMemory step = run.step(node);
     String label = run.label(node);
-    Text doing = step.attempts > 1 ? Text.of("attempt", label, step.attempts) : Text.literal(label);
+    Text doing =
+        step.attempts > 1 ? Text.of("attempt.numbered", label, step.attempts) : Text.literal(label);
     return step.detail().isEmpty() ? doing : Text.join(" · ", doing, step.detail());
   }
 

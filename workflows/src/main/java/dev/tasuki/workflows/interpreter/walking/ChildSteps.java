@@ -57,7 +57,7 @@ final class ChildSteps {
       if (propose) {
         run.propose(node, id, step.with());
         memory.value = Optional.of(Kept.write(value(step, "proposed", new TreeMap<>())));
-        run.over(node, StepState.DONE, Text.of("proposed-people", id));
+        run.over(node, StepState.DONE, Text.of("child.proposed", id));
         return;
       }
       PinnedRunbook child = pinned(id, run.target(node));
@@ -72,7 +72,7 @@ final class ChildSteps {
   private PinnedRunbook pinned(String id, Target target) {
     if (!run.runbook.runbooks().containsKey(id)) {
       throw new RunbookException(
-          RunbookError.RUNBOOK_UNKNOWN, Text.of("no-runbook-checked", Run.cut(id, 100)));
+          RunbookError.RUNBOOK_UNKNOWN, Text.of("child.not-pinned", Run.cut(id, 100)));
     }
     return run.runbook.child(id, target);
   }

@@ -50,12 +50,12 @@ final class Choices {
 
   private Text inWords(Node node, Step.Choose choose, int chosen) {
     if (chosen == choose.cases().size()) {
-      return Text.of(choose.otherwise().isEmpty() ? "no-case-holds" : "step.otherwise");
+      return Text.of(choose.otherwise().isEmpty() ? "choice.no-case" : "step.otherwise");
     }
     Step.Case one = choose.cases().get(chosen);
     return one.title()
         .map(title -> Text.literal(run.text(node, title)))
-        .orElseGet(() -> Text.of("chosen", Run.cut(one.when().text(), 200)));
+        .orElseGet(() -> Text.of("choice.because", Run.cut(one.when().text(), 200)));
   }
 
   /** Whether the chosen case has come to its end. */

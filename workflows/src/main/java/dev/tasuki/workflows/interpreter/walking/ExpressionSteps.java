@@ -45,7 +45,7 @@ final class ExpressionSteps {
       }
       Text message = Text.literal(Expressions.report(assertion.message(), run.scope.of(node)));
       if (run.dryRun.begun()) {
-        run.dryRun.passBy(node, Text.of("does-not-hold", message));
+        run.dryRun.passBy(node, Text.of("assert.would-fail", message));
         return;
       }
       OnFailure then = node.aside() ? OnFailure.CONTINUE : assertion.head().onFailure();

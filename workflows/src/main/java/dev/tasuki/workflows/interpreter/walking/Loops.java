@@ -35,12 +35,16 @@ final class Loops {
         run.ends.fail(
             node,
             RunbookError.VALUE_OUT_OF_BOUNDS,
-            Text.of("list-items-at", items.size(), loop.max()),
+            Text.of("loop.too-many-items", items.size(), loop.max()),
             StepState.FAILED);
         return;
       }
       LoopItems.set(run, node, items);
-      run.step(node).say(items.isEmpty() ? Text.of("list-empty") : Text.of("items", items.size()));
+      run.step(node)
+          .say(
+              items.isEmpty()
+                  ? Text.of("loop.empty-list")
+                  : Text.of("loop.item-count", items.size()));
     } catch (RunbookException e) {
       run.ends.fail(node, e);
     }
@@ -88,7 +92,7 @@ final class Loops {
     long left = node.children.stream().filter(item -> !run.step(item).entered).count();
     run.leaveInside(node);
     run.step(node).code = Optional.of(RunbookError.STEP_STOPPED);
-    run.over(node, StepState.FAILED, Text.of("stopped-after-failed", bad(node), left));
+    run.over(node, StepState.FAILED, Text.of("loop.stopped", bad(node), left));
     return false;
   }
 

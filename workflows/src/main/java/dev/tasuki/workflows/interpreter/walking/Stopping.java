@@ -56,7 +56,7 @@ final class Stopping {
       case StepPhase.Locking _ -> {
         locks.giveUp();
         if (step.unknown) {
-          run.ends.holdUnknown(node, Text.of("last-attempt-lost"));
+          run.ends.holdUnknown(node, Text.of("stopping.attempt-lost"));
           yield held(node, step);
         }
         yield rested(step);
@@ -110,7 +110,7 @@ final class Stopping {
     boolean stop = run.memory.ending.map(RunMemory.Ending::stop).orElse(true);
     if (stop && !step.cancelling) {
       step.cancelling = true;
-      step.say(Text.of("asked-stop-outcome"));
+      step.say(Text.of("stopping.awaits-outcome"));
       run.orders.add(new RunOrder.CancelCall(call));
     }
     return false;
@@ -120,7 +120,7 @@ final class Stopping {
   private void leaveChild(StepMemory step, String call) {
     if (!step.leaving) {
       step.leaving = true;
-      step.say(Text.of("asked-leave-everything"));
+      step.say(Text.of("stopping.awaits-child"));
       Optional.ofNullable(run.memory.pending.get(call))
           .ifPresent(child -> run.orders.add(new RunOrder.LeaveChild(call, child.subject())));
     }

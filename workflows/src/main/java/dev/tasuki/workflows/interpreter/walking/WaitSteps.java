@@ -41,16 +41,16 @@ final class WaitSteps {
         run.ends.fail(
             node,
             RunbookError.VALUE_OUT_OF_BOUNDS,
-            Text.of("would-wait-until", until),
+            Text.of("wait.too-long", until),
             StepState.FAILED);
         return;
       }
       if (left.compareTo(Duration.ZERO) <= 0) {
-        run.over(node, StepState.DONE, Text.of("time-had-come"));
+        run.over(node, StepState.DONE, Text.of("wait.time-passed"));
         return;
       }
       if (run.dryRun.on()) {
-        run.dryRun.waived(node, Text.of("would-wait-until.2", until));
+        run.dryRun.waived(node, Text.of("wait.would-wait", until));
         return;
       }
       step.showWaiting();
@@ -70,9 +70,7 @@ final class WaitSteps {
         return Instant.parse(text);
       } catch (DateTimeParseException e) {
         throw new RunbookException(
-            RunbookError.EXPRESSION_INVALID,
-            "\"" + Run.cut(text, 100) + "\" is no timestamp such as \"2026-11-22T09:00:00Z\"",
-            e);
+            RunbookError.EXPRESSION_INVALID, Text.of("wait.invalid-time", Run.cut(text, 100)), e);
       }
     }
     return run.now.plus(Values.duration(time));

@@ -137,7 +137,7 @@ public final class Walker implements Walk {
     }
     Optional<String> missing = run.dryRun.missing(node);
     if (missing.isPresent()) {
-      run.dryRun.passBy(node, Text.of("needs-what-would", missing.get()));
+      run.dryRun.passBy(node, Text.of("dry-run.needs-output", missing.get()));
       return;
     }
     try {
@@ -151,7 +151,7 @@ public final class Walker implements Walk {
       return;
     }
     if (stopsDiagnosis(node)) {
-      run.end(RunState.DONE, Text.of("diagnosed-nothing-changed", run.label(node)), false);
+      run.end(RunState.DONE, Text.of("ending.diagnosed", run.label(node)), false);
       return;
     }
     if (run.targetUnknown(node)) {

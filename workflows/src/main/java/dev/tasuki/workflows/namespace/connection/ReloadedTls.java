@@ -8,6 +8,7 @@ import dev.tasuki.configuration.temporal.ValueSource;
 import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -67,7 +68,7 @@ final class ReloadedTls extends SslContext {
       Throwable reason = e.getCause() == null ? e : e.getCause();
       throw new RunbookException(
           RunbookError.KEY_UNUSABLE,
-          Text.of("temporal.unreadable", where, String.valueOf(reason.getMessage())),
+          Text.of("temporal.unreadable", where, CauseText.message(reason)),
           e);
     }
   }

@@ -4,6 +4,7 @@ import dev.tasuki.problem.RunbookError;
 import dev.tasuki.problem.RunbookException;
 import dev.tasuki.protocol.journal.JournalEntry;
 import dev.tasuki.runs.payload.SharedStore;
+import dev.tasuki.values.message.Text;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -41,8 +42,7 @@ final class RevisionMarks {
           .map(Integer::valueOf)
           .max(Integer::compare);
     } catch (IOException e) {
-      throw new RunbookException(
-          RunbookError.SWITCHES_UNKNOWN, "what is paused could not be read: " + e, e);
+      throw new RunbookException(RunbookError.SWITCHES_UNKNOWN, Text.of("pause.unreadable", e), e);
     }
   }
 

@@ -76,7 +76,7 @@ final class SwitchesClient {
     }
     boolean open = info.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING;
     if (open && !info.getType().getName().equals(SwitchesWorkflow.TYPE)) {
-      throw new RunbookException(RunbookError.SWITCHES_UNKNOWN, Text.of("id-taken"));
+      throw new RunbookException(RunbookError.SWITCHES_UNKNOWN, Text.of("pause.id-taken"));
     }
     return Optional.of(
         new Execution(

@@ -6,6 +6,8 @@ import dev.tasuki.problem.RunbookException;
 import dev.tasuki.runs.pause.Switchboard;
 import dev.tasuki.runs.pause.SwitchboardCopies;
 import dev.tasuki.runs.payload.SharedStore;
+import dev.tasuki.values.message.Text;
+import dev.tasuki.values.problem.CauseText;
 import dev.tasuki.workflows.pause.SwitchesState;
 import dev.tasuki.workflows.pause.recovery.SwitchesClient.Execution;
 import io.temporal.client.WorkflowClient;
@@ -101,7 +103,7 @@ public final class SwitchesRecovery {
     if (!existed && !marks.kept() && kept.unread().isPresent()) {
       throw new RunbookException(
           RunbookError.SWITCHES_UNKNOWN,
-          "what is paused could not be read: " + kept.unread().get().getMessage(),
+          Text.of("pause.unreadable", CauseText.message(kept.unread().get())),
           kept.unread().get());
     }
     if (!existed) {

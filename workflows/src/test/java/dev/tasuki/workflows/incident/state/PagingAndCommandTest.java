@@ -343,4 +343,16 @@ final class PagingAndCommandTest {
     incident.passMinutes(0);
     assertThat(incident.sent).containsExactly("0 pager call @csirt", "0 pager call @dba");
   }
+
+  /** Otherwise a replay would change the digest of a report that an earlier release signed. */
+  @Test
+  void whoWasReachedIsLoggedWithTheFieldsOfEarlierReleases() {
+    assertThat(openedBy(RUN, SEV2).view().log())
+        .filteredOn(entry -> entry.kind() == IncidentEntry.Kind.REACHED)
+        .isNotEmpty()
+        .allSatisfy(
+            entry ->
+                assertThat(Json.tree(entry))
+                    .containsOnlyKeys("number", "at", "kind", "by", "subject", "text"));
+  }
 }

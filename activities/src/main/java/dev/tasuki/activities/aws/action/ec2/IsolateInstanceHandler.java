@@ -77,7 +77,7 @@ public final class IsolateInstanceHandler extends AwsHandler<Input, Output> {
     }
     try {
       group.open(interfaces.stream().anyMatch(InstanceInterface::ipv6));
-      step.say(Text.of("isolation.still-open", only.getFirst()).english());
+      step.say(Text.of("isolation.still-open", only.getFirst()));
       interfaces.forEach(one -> step.change(one.moveTo(only)));
       step.pause(OPEN);
     } catch (AwsError e) {

@@ -141,7 +141,7 @@ public final class ShiftTrafficHandler extends AwsHandler<Input, Output> {
   }
 
   private static void watch(Input input, AwsStep step, Map<String, Long> weights, Duration hold) {
-    step.say(Text.of("weights.holding", weights).english());
+    step.say(Text.of("weights.holding", weights));
     Instant end = step.now().plus(hold);
     while (true) {
       Optional<String> alarm = firing(input, step);

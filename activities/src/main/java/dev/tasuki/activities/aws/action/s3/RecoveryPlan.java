@@ -151,7 +151,7 @@ record RecoveryPlan(List<DamagedObject> objects, long newer) {
     int done = (int) step.notes().number(digest);
     long failed = 0;
     for (DamagedObject object : objects.subList(done, objects.size())) {
-      step.say(Text.of("s3.progress", done + failed, objects.size()).english());
+      step.say(Text.of("s3.progress", done + failed, objects.size()));
       try {
         work.accept(object);
         done++;

@@ -83,8 +83,7 @@ public final class RunAutomationHandler extends AwsHandler<Input, Output> {
     AwsStep step = step(lost);
     return SsmExecution.noted(step)
         .map(id -> happened(execution(step, id).probed()))
-        .orElseGet(
-            () -> new ProbeAnswer.CannotTell(Text.of("ssm.id-lost", input.document()).english()));
+        .orElseGet(() -> new ProbeAnswer.CannotTell(Text.of("ssm.id-lost", input.document())));
   }
 
   private static SsmExecution<Output> execution(AwsStep step, String id) {

@@ -82,7 +82,7 @@ public final class RunCommandHandler extends AwsHandler<Input, Output> {
     AwsStep step = step(lost);
     return earlier(input, step)
         .map(id -> happened(execution(input, step, id).probed()))
-        .orElseGet(() -> new ProbeAnswer.DidNotHappen(Text.of("ssm.no-command").english()));
+        .orElseGet(() -> new ProbeAnswer.DidNotHappen(Text.of("ssm.no-command")));
   }
 
   private static List<String> online(Input input, AwsStep step) {

@@ -28,7 +28,7 @@ record SsmExecution<O>(AwsStep step, String id, Supplier<Optional<O>> ended, Aws
   /** Waits for its end; cancels it when its time is up, or the step is cancelled. */
   O await(Duration within) {
     step.note(ID, id);
-    step.say(Text.of("aws.waiting", id).english());
+    step.say(Text.of("aws.waiting", id));
     return step.poll(within, ended, () -> step.stop(cancel))
         .orElseGet(
             () -> {

@@ -66,7 +66,7 @@ public final class SupportCaseHandler extends AwsHandler<Input, Output> {
   public ProbeAnswer probe(Input input, Attempt lost) {
     return open(input, step(lost))
         .map(id -> happened(new Output(true, id)))
-        .orElseGet(() -> new ProbeAnswer.DidNotHappen(Text.of("support.no-case").english()));
+        .orElseGet(() -> new ProbeAnswer.DidNotHappen(Text.of("support.no-case")));
   }
 
   private static Optional<String> open(Input input, AwsStep step) {

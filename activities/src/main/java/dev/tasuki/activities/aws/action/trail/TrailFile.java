@@ -6,6 +6,7 @@ import com.google.common.io.ByteStreams;
 import dev.tasuki.activities.aws.action.AwsStep;
 import dev.tasuki.activities.aws.call.AwsAnswer;
 import dev.tasuki.activities.aws.call.AwsCall;
+import dev.tasuki.values.message.Text;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +20,7 @@ record TrailFile(String bucket, String key, AwsAnswer object) {
   private static final long LARGEST_LOG = 1L << 30;
 
   static TrailFile read(AwsStep step, String bucket, String key) {
-    step.say(key);
+    step.say(Text.literal(key));
     return new TrailFile(
         bucket,
         key,

@@ -1,0 +1,9 @@
+package dev.tasuki.values.problem;
+
+import dev.tasuki.values.message.Text;
+
+/** An exception whose message can be shown in any language. */
+public interface Explained {
+  /** The message. */
+  Text text();
+}
